@@ -78,6 +78,12 @@ impl<'a> Context<'a> {
         self.model.now.at
     }
 
+    /// Returns the later of the latest block's time and the server's clock, in Unix seconds. A quiet chain makes few blocks,
+    /// so [`Self::now`] can be too early for an event that needs no block, such as the start of a meeting.
+    pub(crate) fn current_time(self) -> u64 {
+        self.now().max(self.clock)
+    }
+
     /// Records that a notice may start at a Unix time, unless that time has passed.
     pub fn note_deadline(self, at: impl Into<Option<u64>>) {
         if let Some(at) = at.into().filter(|at| *at > self.now()) {

@@ -1,4 +1,4 @@
-//! What a token allows, and whether it still does.
+//! Checks a token's permissions, and whether it is still valid.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

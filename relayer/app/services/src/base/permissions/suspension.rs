@@ -1,4 +1,4 @@
-//! What the members of a suspended group can still do.
+//! Lists the operations that the members of a suspended group can still use.
 
 use super::table::Operation;
 use crate::base::context::Context;

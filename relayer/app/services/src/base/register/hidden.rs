@@ -11,7 +11,7 @@ use super::store;
 use crate::base::database::Database;
 use crate::base::file_store::receipts::{Body, TEXT_LENGTH};
 
-/// What a row takes besides its body, roughly, in bytes.
+/// The approximate size of a row without its body, in bytes.
 pub(super) const ROW_OVERHEAD: i64 = 200;
 
 /// A text without its body, unless it is a record. A record can refer to further texts.

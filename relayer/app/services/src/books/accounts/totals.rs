@@ -37,21 +37,33 @@ impl Credits {
         (!parts.is_empty() || ledger.is_answered(item)).then_some(parts)
     }
 
-    /// Returns each account's debt or share capital at the end of a day.
+    /// Returns each account's debt or share capital at the end of a day. It starts from today's balances, and undoes every
+    /// later change.
     pub(crate) fn balances_on(&self, fund: Fund, day: Date) -> BTreeMap<SeatId, i64> {
         let ledger = &self.0;
         if fund == Fund::Dues && !ledger.has_dues() {
             return BTreeMap::new();
         }
-        let current = ledger.accounts.iter().map(|(number, account)| match fund {
-            Fund::Dues => (*number, account.dues.owed()),
-            Fund::Capital => (*number, account.capital),
-        });
-        let mut balances: BTreeMap<_, _> = current.collect();
-        let mut undo = |account: SeatId, amount: i64| {
+        let mut balances = BTreeMap::new();
+        for (number, account) in &ledger.accounts {
+            let balance = match fund {
+                Fund::Dues => account.dues.owed(),
+                Fund::Capital => account.capital,
+            };
+            balances.insert(*number, balance);
+        }
+        let later = self.lines_after(fund, day).into_iter();
+        for (account, increase) in later.chain(self.payments_after(fund, day)) {
             let balance: &mut i64 = balances.entry(account).or_default();
-            *balance = balance.saturating_sub(amount);
-        };
+            *balance = balance.saturating_sub(increase);
+        }
+        balances
+    }
+
+    /// Returns how much each charge or correction after a day has added to an account's balance.
+    fn lines_after(&self, fund: Fund, day: Date) -> Vec<(SeatId, i64)> {
+        let ledger = &self.0;
+        let mut increases = Vec::new();
         for line in ledger.lines.iter().filter(|line| line.fund == fund) {
             let date = match line.event {
                 Event::Charge { period, .. } | Event::Changed { period, .. } => period.first,
@@ -61,21 +73,28 @@ impl Credits {
             };
             if date > day {
                 for number in line.accounts() {
-                    undo(ledger.account_of(number), line.amount);
+                    increases.push((ledger.account_of(number), line.amount));
                 }
             }
         }
+        increases
+    }
+
+    /// Returns how much each payment after a day has added to an account's balance.
+    fn payments_after(&self, fund: Fund, day: Date) -> Vec<(SeatId, i64)> {
+        let ledger = &self.0;
         let later = ledger.items.iter().filter(|item| item.date > day);
-        for part in later
-            .flat_map(|item| ledger.parts(item))
-            .filter(|part| part.fund == fund)
-        {
-            match fund {
-                Fund::Dues => undo(part.account, part.amount.saturating_neg()),
-                Fund::Capital => undo(part.account, part.amount),
-            }
+        let parts = later.flat_map(|item| ledger.parts(item));
+        let mut increases = Vec::new();
+        for part in parts.filter(|part| part.fund == fund) {
+            // The balance of dues is a debt, which a payment lowers. Capital is the member's money, which a payment raises.
+            let increase = match fund {
+                Fund::Dues => part.amount.saturating_neg(),
+                Fund::Capital => part.amount,
+            };
+            increases.push((part.account, increase));
         }
-        balances
+        increases
     }
 }
 
@@ -92,15 +111,7 @@ pub(crate) async fn balances_elsewhere<'a>(
             continue;
         }
         let balance = if parent.remote().is_some() {
-            let views = received::own(cx, parent).await?;
-            let date = day.to_string();
-            let mut lines = views
-                .iter()
-                .filter(|view| view.account == account)
-                .flat_map(|view| &view.lines);
-            lines
-                .rfind(|line| line.fund == fund && line.date <= date)
-                .map(|line| line.balance)
+            reported_balance(cx, parent, account, fund, day).await?
         } else {
             Credits::load(cx, parent)
                 .await?
@@ -110,4 +121,21 @@ pub(crate) async fn balances_elsewhere<'a>(
         all.extend(balance.map(|balance| (parent, balance)));
     }
     Ok(all)
+}
+
+/// Returns an account's balance at the end of a day, as the site of a group elsewhere has reported it.
+async fn reported_balance(
+    cx: Context<'_>,
+    parent: &Group,
+    account: SeatId,
+    fund: Fund,
+    day: Date,
+) -> Result<Option<i64>, Error> {
+    let views = received::own(cx, parent).await?;
+    let own = views.iter().filter(|view| view.account == account);
+    let mut lines = own.flat_map(|view| &view.lines);
+    // The lines' dates are texts such as `2027-01-31`, which sort like the days.
+    let date = day.to_string();
+    let last = lines.rfind(|line| line.fund == fund && line.date <= date);
+    Ok(last.map(|line| line.balance))
 }

@@ -98,7 +98,7 @@ pub async fn set_dues(cx: Context<'_>, group: &Group, new: NewDues) -> Result<Co
     .await
 }
 
-/// What the forms for corrections need. It shows nobody's debt.
+/// The choices in the forms for corrections. They show nobody's debt.
 pub struct CorrectionChoices {
     pub version: u32,
     /// The first day and the label of each period that has been charged, newest first.

@@ -1,12 +1,13 @@
 //! Amounts as the signed 64-bit numbers in which statements and transfers are compared. Larger ones saturate.
 
-use cosmwasm_std::{Coin, Uint128};
+use cosmwasm_std::{Coin, Uint128, Uint256};
 
 pub(crate) fn units(coin: &Coin) -> i64 {
-    let units = Uint128::try_from(coin.amount).ok();
-    units
-        .and_then(|units| units.u128().try_into().ok())
-        .unwrap_or(i64::MAX)
+    saturated(coin.amount)
+}
+
+pub(super) fn saturated(amount: Uint256) -> i64 {
+    Uint128::try_from(amount).map_or(i64::MAX, signed)
 }
 
 pub(crate) fn total(amounts: impl IntoIterator<Item = i64>) -> i64 {

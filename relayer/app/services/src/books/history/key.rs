@@ -1,11 +1,11 @@
 //! The key that identifies an obligation in its payer's books. Decisions and other sites quote it, so it can't change.
 
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Uint256;
 use folkmoot_api::joint_books::payment_reference;
 use folkmoot_journal::Movement;
 use folkmoot_rules::ProposalId;
 
-use super::amounts::units;
+use super::amounts::saturated;
 
 pub(crate) const HANDOVER: &str = "handover";
 pub(crate) const DISCARD: &str = "discard";
@@ -34,11 +34,11 @@ impl<'a> Key<'a> {
         let mut parts = text.splitn(5, '-');
         let payee = parts.next()?;
         let height = parts.next()?.parse().ok()?;
-        let proposal: u64 = parts.next()?.parse().ok()?;
+        let proposal = proposal_of(parts.next()?.parse().ok()?);
         Some(Self {
             payee,
             height,
-            proposal: (proposal > 0).then_some(ProposalId(proposal)),
+            proposal,
             amount: parts.next()?.parse().ok()?,
             suffix: parts.next(),
         })
@@ -53,19 +53,20 @@ impl<'a> Key<'a> {
         let mut parts = reference.splitn(4, '/');
         let payer = parts.next()?;
         let height = parts.next()?.parse().ok()?;
-        let proposal: u64 = parts.next()?.parse().ok()?;
+        let proposal = proposal_of(parts.next()?.parse().ok()?);
         let key = Self {
             payee,
             height,
-            proposal: (proposal > 0).then_some(ProposalId(proposal)),
+            proposal,
             amount,
             suffix: parts.next(),
         };
         Some((payer, key))
     }
 
+    /// Returns the amount in the currency's smallest unit.
     pub(crate) fn units(&self) -> i64 {
-        units(&Coin::new(self.amount, ""))
+        saturated(self.amount)
     }
 
     /// Returns the reference of the entry with which a group confirms that the money has arrived.
@@ -78,6 +79,11 @@ impl<'a> Key<'a> {
     }
 }
 
+/// A key has the number 0 if no proposal decided the payment, as with a payment from an allowance.
+fn proposal_of(number: u64) -> Option<ProposalId> {
+    (number > 0).then_some(ProposalId(number))
+}
+
 impl std::fmt::Display for Key<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let proposal = self.proposal.map_or(0, |id| id.0);
@@ -86,7 +92,10 @@ impl std::fmt::Display for Key<'_> {
             "{}-{}-{proposal}-{}",
             self.payee, self.height, self.amount
         )?;
-        self.suffix.map_or(Ok(()), |suffix| write!(f, "-{suffix}"))
+        if let Some(suffix) = self.suffix {
+            write!(f, "-{suffix}")?;
+        }
+        Ok(())
     }
 }
 

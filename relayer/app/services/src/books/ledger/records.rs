@@ -164,7 +164,7 @@ pub(crate) fn public_id((entry, place): ItemId) -> String {
     format!("{}-{place}", entry.hex())
 }
 
-/// What the items of an entry are.
+/// The kind of an entry's items.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum EntryKind {

@@ -21,7 +21,7 @@ pub(crate) struct Selection<'s> {
     times: Option<Times>,
     /// The bank account and the denomination that `earlier` is about.
     account: Option<(&'s Group, &'s str)>,
-    /// What the payments that were completed before those times did to the bank account, if there are any.
+    /// The bank account's change through the payments that were completed before those times, if there are any.
     pub(crate) earlier: Option<i64>,
     /// The payee's address and the reference of its entry, for each payment to a group that was left out.
     pub(crate) skipped_entries: Vec<(String, String)>,

@@ -174,7 +174,7 @@ impl Expected {
     }
 }
 
-/// What a bank account should show up to the end of a period.
+/// The transactions that a bank account should show up to the end of a period.
 pub(crate) struct Expectations {
     /// All of the period's transactions, and perhaps others. The confirmed ones come first, because a debt that may
     /// not have been paid yet mustn't take the row of one that is certain.

@@ -40,7 +40,7 @@ fn unreadable(fault: String) -> Error {
     Error::new(422, UNREADABLE_STATEMENT).because(fault)
 }
 
-/// What the reader is told about a file.
+/// The advice that the file's parser gets about its layout.
 enum Guidance {
     Remembered(Vec<Layout>),
     Corrected(Layout),

@@ -38,7 +38,7 @@ pub(crate) fn parse_day(date: &str) -> i32 {
     day_number(date.parse().unwrap_or_default())
 }
 
-/// What the treasurer has said that a row is.
+/// The treasurer's explanation of a row.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Choice {
@@ -133,7 +133,7 @@ pub(crate) fn assign_ids(rows: &mut [Row]) {
     }
 }
 
-/// What the reader understood. It is empty for a statement that an earlier release imported.
+/// The parser's account of the file. It is empty for a statement that an earlier release imported.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Understood {

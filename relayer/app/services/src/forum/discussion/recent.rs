@@ -31,7 +31,7 @@ const MAX_FOUND: usize = 5_000;
 /// The ways to write the `@` of a mention in Markdown.
 const MENTION_MARKS: [&str; 3] = ["@", "&#", "&commat;"];
 
-/// What a comment is about.
+/// The subject of a comment.
 pub enum Subject<'g> {
     Proposal(&'g Proposal),
     Thread {

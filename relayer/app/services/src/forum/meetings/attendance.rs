@@ -1,4 +1,4 @@
-//! Who was present at a meeting. Attendance is a record for the minutes, and gives nobody a vote.
+//! Records who was present at a meeting. Attendance is a record for the minutes, and gives nobody a vote.
 
 use std::collections::BTreeSet;
 
@@ -30,8 +30,8 @@ use crate::forum::discussion::text::{self, malformed};
 /// How long before a meeting's start attendance can be taken, in seconds.
 const EARLY_ARRIVAL: u64 = 60 * 60;
 
-fn require_arrivals(cx: Context<'_>, meeting: &Meeting) -> Result<(), Error> {
-    if meeting.at > cx.now().max(cx.clock) + EARLY_ARRIVAL {
+fn require_attendance_open(cx: Context<'_>, meeting: &Meeting) -> Result<(), Error> {
+    if meeting.at > cx.current_time() + EARLY_ARRIVAL {
         return Err(Error::conflict("attendance-too-early"));
     }
     Ok(())
@@ -58,7 +58,7 @@ pub fn require_roll_keeper<'a>(
     if marks_list || meeting.is_elsewhere || meeting.is_cancelled || record.is_final(group) {
         require_editor(cx, group, meeting, record)?;
     }
-    require_arrivals(cx, meeting)?;
+    require_attendance_open(cx, meeting)?;
     Ok(member)
 }
 
@@ -98,7 +98,7 @@ pub fn arriving(
     if meeting.is_elsewhere {
         return Err(Error::conflict("meeting-elsewhere"));
     }
-    require_arrivals(cx, meeting)?;
+    require_attendance_open(cx, meeting)?;
     if meeting.is_cancelled || meeting.has_ended(cx) || record.is_final(group) {
         return Err(Error::conflict("attendance-closed"));
     }
@@ -138,33 +138,24 @@ pub async fn take_attendance(
     let home = home
         .filter(|home| home != group.address())
         .unwrap_or_default();
-    let mut roll = Some(keeper.home);
-    let mut guests = Vec::new();
-    if home != Author::of(&keeper).home {
+    let roll = if home == Author::of(&keeper).home {
+        Attendees::Seats(keeper.home)
+    } else {
         require_editor(cx, group, &meeting, &record)?;
-        roll = home.is_empty().then_some(group);
-        guests = known_guests(cx, group, &meeting, &record).await?;
-        guests.retain(|(guest, _)| guest.home == home);
-    }
-    if roll.is_none() && guests.is_empty() {
-        return Err(malformed(
-            "`home` must be your own group, or the group of somebody who has taken part",
-        ));
-    }
+        other_roll(cx, group, &meeting, &record, &home).await?
+    };
     check_speakers(cx, group, &meeting, &home, &mut speakers)?;
     present.extend(speakers.iter().map(|speaker| speaker.coop));
     let list = MemberList::of(cx, group);
     let uses_list = home.is_empty() && uses_member_list(group, &meeting);
-    let was_member = |seat: &&SeatId| match roll {
-        Some(_) if uses_list => list
-            .get(**seat)
-            .is_some_and(|entry| entry.may_attend(meeting.at)),
-        Some(roll) => roll.state.seats.get(**seat).is_some_and(|seat| {
-            !seat.holder.is_group() && seat.left_at.is_none_or(|left| left > meeting.at)
-        }),
-        None => guests.iter().any(|(guest, _)| guest.seat == **seat),
+    let may_attend = |member: SeatId| {
+        if uses_list {
+            let entry = list.get(member);
+            return entry.is_some_and(|entry| entry.may_attend(meeting.at));
+        }
+        roll.includes(member, meeting.at)
     };
-    if let Some(seat) = present.iter().find(|seat| !was_member(seat)) {
+    if let Some(seat) = present.iter().find(|seat| !may_attend(**seat)) {
         return Err(malformed(detail!("meeting-attendee", seat)));
     }
     if present.is_empty() && absent.is_empty() {
@@ -184,7 +175,49 @@ pub async fn take_attendance(
     record.save(cx, group, text, &entry).await
 }
 
-/// Also trims the names.
+/// The people of one group who can be marked as present.
+enum Attendees<'a> {
+    Seats(&'a Group),
+    /// The members of another group who have taken part. The caller can't see that group's other members.
+    Guests(Vec<SeatId>),
+}
+
+impl Attendees<'_> {
+    /// Whether the member is a person who hadn't left at a Unix time.
+    fn includes(&self, member: SeatId, at: u64) -> bool {
+        match self {
+            Self::Seats(group) => match group.state.seats.get(member) {
+                Some(seat) => !seat.holder.is_group() && seat.left_at.is_none_or(|left| left > at),
+                None => false,
+            },
+            Self::Guests(guests) => guests.contains(&member),
+        }
+    }
+}
+
+/// Returns the roll of a group other than the editor's own. An empty `home` stands for the meeting's group.
+async fn other_roll<'a>(
+    cx: Context<'_>,
+    group: &'a Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+    home: &str,
+) -> Result<Attendees<'a>, Error> {
+    if home.is_empty() {
+        return Ok(Attendees::Seats(group));
+    }
+    let known = known_guests(cx, group, meeting, record).await?;
+    let of_home = known.iter().filter(|(guest, _)| guest.home == home);
+    let guests: Vec<_> = of_home.map(|(guest, _)| guest.seat).collect();
+    if guests.is_empty() {
+        return Err(malformed(
+            "`home` must be your own group, or the group of somebody who has taken part",
+        ));
+    }
+    Ok(Attendees::Guests(guests))
+}
+
+/// Checks that each speaker represents a co-op, and trims their names.
 fn check_speakers(
     cx: Context<'_>,
     group: &Group,
@@ -264,23 +297,30 @@ async fn mark_own(
     saved.await
 }
 
-/// Whether those present, with the votes that are delegated to them, could meet the quorum of every motion.
-/// `None` if no motion has a quorum that counts people.
+/// Whether the members who are present, with the votes that are delegated to them, could meet the quorum of every motion.
+/// Returns `None` if no motion has a quorum that counts people.
 pub fn has_quorum(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Option<bool> {
     let own = record.present.iter().filter(|person| person.is_direct());
     let mut represented: BTreeSet<_> = own.map(|person| person.seat).collect();
     let mut proxies = delegations(group, meeting);
     proxies.retain(|proxy| represented.contains(&proxy.holder));
     represented.extend(proxies.iter().map(|proxy| proxy.member));
-    let is_met = |motion: &Proposal| {
-        let view = &motion.view;
-        let voters = u64::from(view.electorate.seats);
-        let counts_people = view.electorate.weight == voters && view.status != Status::Withdrawn;
-        let quorum = quorum_of(&view.rule).filter(|_| counts_people)?;
-        let present = represented
-            .iter()
-            .filter(|seat| motion.electorate.contains(**seat));
-        Some(present.count() as u64 >= (voters * quorum.numerator()).div_ceil(quorum.denominator()))
-    };
-    meeting.motions(group).into_iter().filter_map(is_met).min()
+    let motions = meeting.motions(group).into_iter();
+    let results = motions.filter_map(|motion| meets_quorum(motion, &represented));
+    results.reduce(|all_met, is_met| all_met && is_met)
+}
+
+/// Returns `None` if the motion is withdrawn, or has no quorum that counts people.
+fn meets_quorum(motion: &Proposal, represented: &BTreeSet<SeatId>) -> Option<bool> {
+    let view = &motion.view;
+    let voters = u64::from(view.electorate.seats);
+    if view.electorate.weight != voters || view.status == Status::Withdrawn {
+        return None;
+    }
+    let quorum = quorum_of(&view.rule)?;
+    let needed = (voters * quorum.numerator()).div_ceil(quorum.denominator());
+    let present = represented
+        .iter()
+        .filter(|seat| motion.electorate.contains(**seat));
+    Some(present.count() as u64 >= needed)
 }

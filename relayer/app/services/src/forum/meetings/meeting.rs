@@ -144,7 +144,7 @@ impl Meeting {
     }
 
     pub fn has_begun(&self, cx: Context<'_>) -> bool {
-        self.at <= cx.now().max(cx.clock)
+        self.at <= cx.current_time()
     }
 
     /// Whether it is still to be held.
@@ -153,7 +153,7 @@ impl Meeting {
     }
 
     pub fn has_ended(&self, cx: Context<'_>) -> bool {
-        self.ends_at() <= cx.now().max(cx.clock)
+        self.ends_at() <= cx.current_time()
     }
 
     /// Whether it was recorded after it had been held, without notice.

@@ -1,4 +1,4 @@
-//! What other sites learn of a meeting: its time, place and agenda.
+//! Shares a meeting's time, place and agenda with other sites.
 //!
 //! Attendance and minutes name members who have written nothing for all partners, so they stay where it was called.
 

@@ -22,7 +22,7 @@ use crate::forum::discussion::{Posts, attendee};
 /// How many of the latest meetings the inbox checks for unsigned minutes.
 const RECENT_MEETINGS: usize = 5;
 
-/// What the chair or the secretary signs.
+/// The message that the chair or the secretary signs.
 pub struct ToSign<'a> {
     /// They sign with the keys of their seat in `member.home`.
     pub member: Membership<'a>,

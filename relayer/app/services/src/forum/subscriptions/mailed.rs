@@ -27,7 +27,7 @@ struct Entry {
     pending_id: Option<String>,
 }
 
-/// What one recipient was mailed, by key.
+/// The mails that one recipient has been sent, by key.
 #[derive(Default)]
 pub struct Mailed(HashMap<String, Entry>);
 

@@ -14,7 +14,7 @@ use crate::base::error::Error;
 use crate::base::people::invitee::{Invitee, Outcome};
 use crate::base::register::members::MemberList;
 
-/// What the holder of a link may know.
+/// An invitation, as the holder of its link may see it.
 pub struct Opened<'a> {
     cx: Context<'a>,
     /// As the chain has it.

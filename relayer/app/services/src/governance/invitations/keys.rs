@@ -50,7 +50,7 @@ impl Seed {
     }
 }
 
-/// What the inviter last did about one invitee. It is stored as JSON.
+/// The inviter's latest step for one invitee. It is stored as JSON.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Leaf {

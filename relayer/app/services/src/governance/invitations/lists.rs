@@ -157,7 +157,7 @@ async fn store(
     let db = transaction.connection();
     list.store_unsigned(cx, db, group.address()).await?;
     // An idle chain's latest block can be days old.
-    let now = cx.now().max(cx.clock);
+    let now = cx.current_time();
     list.await_signature(db, group.address(), inviter, now)
         .await?;
     transaction.commit().await?;

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use folkmoot_api::invitation::Batch;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
 use super::continuing::proposed_batches;
+use super::roster::Claims;
 use crate::base::context::Context;
 use crate::base::database::Database;
 use crate::base::people::invitee::Invitee;
@@ -18,7 +20,8 @@ impl Invitee {
         group: &Group,
         seat: SeatId,
     ) -> Result<Option<Self>, sqlx::Error> {
-        if group.seat_handovers().iter().any(|one| one.seat == seat) {
+        let handovers = group.seat_handovers();
+        if handovers.iter().any(|handover| handover.seat == seat) {
             return Ok(None);
         }
         Self::on_file(db, group, seat).await
@@ -50,18 +53,32 @@ pub(super) fn retain_invited(cx: Context<'_>, group: &Group, invitees: &mut Vec<
     let proposed: HashSet<String> = proposed_batches(group)
         .map(|spec| spec.list.to_hex())
         .collect();
+    // Finding a list's batch is slow, and a list can have thousands of invitees.
     let mut batches = BTreeMap::new();
-    invitees.retain(|invitee| {
-        let found = batches.entry(invitee.list.clone()).or_insert_with(|| {
-            let batch = invitee.batch(group)?;
-            Some((batch, cx.invitations().claims(group, batch)))
-        });
-        let Some((batch, claims)) = found else {
-            return proposed.contains(&invitee.list);
-        };
-        match claims.get(&invitee.place) {
-            Some(seat) => (group.state.seats.get(*seat)).is_some_and(|seat| seat.left_at.is_none()),
-            None => group.is_open(batch, cx.now()),
+    for invitee in invitees.iter() {
+        if !batches.contains_key(&invitee.list) {
+            let batch = invitee.batch(group);
+            let found = batch.map(|batch| (batch, cx.invitations().claims(group, batch)));
+            batches.insert(invitee.list.clone(), found);
         }
+    }
+    invitees.retain(|invitee| match &batches[&invitee.list] {
+        Some((batch, claims)) => is_member_or_can_join(cx, group, batch, claims, invitee),
+        None => proposed.contains(&invitee.list),
     });
+}
+
+/// An invitee who has used the invitation counts until they leave. Any other counts while the batch is open.
+fn is_member_or_can_join(
+    cx: Context<'_>,
+    group: &Group,
+    batch: &Batch,
+    claims: &Claims,
+    invitee: &Invitee,
+) -> bool {
+    let Some(number) = claims.get(&invitee.place) else {
+        return group.is_open(batch, cx.now());
+    };
+    let seat = group.state.seats.get(*number);
+    seat.is_some_and(|seat| seat.left_at.is_none())
 }

@@ -127,7 +127,7 @@ async fn apply_effects(
             email: Some(email), ..
         } => {
             readdress(db, group, entry, email).await?;
-            // Whoever stopped the mail read the old address.
+            // The person who stopped the mail was reading the old address.
             replace_mail_wish(db, address, entry.number, None, now).await?;
         }
         EntryChange::Join { account } => {

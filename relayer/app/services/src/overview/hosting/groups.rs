@@ -55,7 +55,7 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM unreadable_rows WHERE grp = $1",
     "DELETE FROM api_tokens WHERE grp = $1",
     "DELETE FROM added_devices WHERE grp = $1",
-    // Those that also cover another group stay.
+    // Subscriptions that also cover another group stay.
     "DELETE FROM mailed WHERE wallet IN (SELECT wallet FROM subscriptions WHERE groups = $1)",
     "DELETE FROM mailed WHERE what = 'opt-out/' || $1 OR wallet = 'listed/' || $1",
     "DELETE FROM subscriptions WHERE groups = $1",

@@ -1,4 +1,4 @@
-//! What the person who runs a site can do: suspend groups, manage founders, and hand over or delete a group's data.
+//! The operations of a site's host: suspend groups, manage founders, and hand over or delete a group's data.
 //!
 //! The host's page and the `folkmoot site` commands both work through an [`Admin`]. Being the host is no role in any
 //! group, so it opens no private text.

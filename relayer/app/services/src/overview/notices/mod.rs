@@ -1,4 +1,4 @@
-//! What a member should know or do. The home page, mail, feeds and the REST API all show these notices.
+//! A member's tasks and updates. The home page, mail, feeds and the REST API all show these notices.
 //!
 //! Notices aren't stored. Each is derived from the current state, for one reader, so it ends when its cause does.
 

@@ -63,5 +63,5 @@ pub(super) fn silent_since(cx: Context<'_>, proxy: &Proxy) -> Option<u64> {
     let since = link.last_heard.max(proxy.position.last_heard)?;
     // After this site's own outage, the other site isn't silent until a call to it has failed.
     let is_failing = link.stage == Stage::Linked && link.fault.is_some();
-    (is_failing && WARN_AFTER.after(since) <= cx.now().max(cx.clock)).then_some(since)
+    (is_failing && WARN_AFTER.after(since) <= cx.current_time()).then_some(since)
 }

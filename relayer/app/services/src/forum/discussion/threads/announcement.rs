@@ -1,4 +1,4 @@
-//! What makes an opening post an announcement, and the limit on their number.
+//! Marks an opening post as an announcement, and limits the number of announcements.
 
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;

@@ -1,4 +1,4 @@
-//! What makes an opening post a task. Its JSON form is stored as the post's details.
+//! The fields that make an opening post a task. Their JSON form is stored as the post's details.
 
 use cosmwasm_std::Coin;
 use folkmoot_rules::SeatId;

@@ -1,6 +1,6 @@
 //! The terms in which data is classified.
 
-/// What one procedure does with one kind of data.
+/// How one procedure treats one kind of data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Covered {
     Yes,

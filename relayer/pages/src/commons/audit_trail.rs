@@ -34,11 +34,14 @@ pub(super) struct Verify<'v> {
 impl askama::filters::HtmlSafe for Verify<'_> {}
 
 /// Returns no events to a visitor whose cooperative is still applying to join.
-pub(super) async fn events(ctx: &PageContext<'_>, one: &Aggregate) -> Result<Vec<Logged>, Refusal> {
+pub(super) async fn events(
+    ctx: &PageContext<'_>,
+    aggregate: &Aggregate,
+) -> Result<Vec<Logged>, Refusal> {
     if !ctx.caller.is_among(true, &[]) {
         return Ok(Vec::new());
     }
-    Ok(ctx.hub.trails(&ctx.caller, &[one.head.id]).await?)
+    Ok(ctx.hub.trails(&ctx.caller, &[aggregate.head.id]).await?)
 }
 
 /// Names an event as the history does, such as `2. Confirmed`.
@@ -49,12 +52,16 @@ pub(super) fn step_name(req: &RequestContext, event: &Event) -> String {
 
 pub(super) async fn build<'v>(
     ctx: &mut PageContext<'v>,
-    one: &Aggregate,
+    aggregate: &Aggregate,
     events: Vec<Logged>,
 ) -> Result<(Timeline, Verify<'v>), Refusal> {
-    let (req, caller, head) = (ctx.req, &ctx.caller, &one.head);
-    let (may_read, check) = (caller.is_among(true, &[]), Form::new(req, "check-proofs"));
-    let (mut proofs, is_checked) = (Vec::new(), check.is_sent());
+    let req = ctx.req;
+    let caller = &ctx.caller;
+    let head = &aggregate.head;
+    let may_read = caller.is_among(true, &[]);
+    let check = Form::new(req, "check-proofs");
+    let mut proofs = Vec::new();
+    let is_checked = check.is_sent();
     if may_read {
         for proof in &head.proofs {
             let holds = if is_checked {
@@ -68,8 +75,12 @@ pub(super) async fn build<'v>(
     let latest = events.iter().skip(events.len().saturating_sub(MAX_STEPS));
     let steps = latest.map(|Logged { event, .. }| {
         let mut what = step_name(req, event);
-        if let Fact::Corrected(it) = &event.fact {
-            what = format!("{what} ({}): {}", it.version, req.words.foreign(&it.reason));
+        if let Fact::Corrected(correction) = &event.fact {
+            what = format!(
+                "{what} ({}): {}",
+                correction.version,
+                req.words.foreign(&correction.reason)
+            );
         }
         let actor = match (&event.fact, event.governance_approval.last()) {
             (Fact::PaymentMade(_), Some(payers_decision)) => payers_decision.cooperative,
@@ -80,12 +91,14 @@ pub(super) async fn build<'v>(
         (Progress::Done, what, detail)
     });
     let timeline = Timeline(steps.collect());
-    let photos = one.resource().map(|it| it.photos.join(" "));
+    let photos = aggregate
+        .resource()
+        .map(|resource| resource.photos.join(" "));
     let mut attached = vec![("photos", Text::code(photos.unwrap_or_default()))];
-    let evidence = one
+    let evidence = aggregate
         .dispute()
         .into_iter()
-        .flat_map(|it| &it.complaint.evidence);
+        .flat_map(|dispute| &dispute.complaint.evidence);
     attached.extend(evidence.map(|said| ("evidence", Text::code(said))));
     let mut verify = Verify {
         req,
@@ -118,14 +131,19 @@ fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) -> Ta
         "trail",
         ["what", "cooperative", "when", "hash"],
         events,
-        |one| {
-            let (event, by) = (&one.event, one.event.initiator);
+        |logged| {
+            let event = &logged.event;
+            let by = logged.event.initiator;
             let note = match &event.fact {
-                Fact::Corrected(it) => {
-                    format!("{}: {}", it.version, req.words.foreign(&it.reason))
+                Fact::Corrected(correction) => {
+                    format!(
+                        "{}: {}",
+                        correction.version,
+                        req.words.foreign(&correction.reason)
+                    )
                 }
                 Fact::PaymentMade(_) => {
-                    (event.amount).map_or_else(String::new, |it| req.exact_money(it))
+                    (event.amount).map_or_else(String::new, |amount| req.exact_money(amount))
                 }
                 _ => String::new(),
             };
@@ -152,7 +170,7 @@ fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) -> Ta
                 },
                 req.aggregate_link(by.cooperative).noted(member.text),
                 req.time(event.timestamp),
-                Text::code(format!("{:.12}", one.hash)).valued(one.hash),
+                Text::code(format!("{:.12}", logged.hash)).valued(logged.hash),
             ]
         },
     )

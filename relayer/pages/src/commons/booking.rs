@@ -66,10 +66,11 @@ struct Obstacle {
 /// Builds the calendar and the panel, and saves the command of a submitted booking.
 pub(super) fn build<'v>(
     ctx: &mut PageContext<'v>,
-    one: &Aggregate,
+    offer: &Aggregate,
     resource: &Resource,
 ) -> Result<(Calendar<'v>, Panel<'v>), Refusal> {
-    let (req, booker) = (ctx.req, Booker::new(ctx, one)?);
+    let req = ctx.req;
+    let booker = Booker::new(ctx, offer)?;
     let mut options = Form::filter(req).with_button("update-price", "#book");
     let (week, wanted) = choose(&booker, resource, &mut options)?;
     let mut panel = Panel::new(req, options);
@@ -92,12 +93,15 @@ pub(super) fn build<'v>(
             meets_requirements: form.raw("meets") == "yes",
             ..reservation?
         };
-        Some(FormCommand::Reserve(one.head.id, reservation))
+        Some(FormCommand::Reserve(offer.head.id, reservation))
     });
     ctx.page.check(&form);
     panel.form = panel.offer.is_some().then_some(form);
     let chosen = wanted.filter(|_| panel.offer.is_some());
-    Ok((week.calendar(req, chosen.map(|it| it.period)), panel))
+    Ok((
+        week.calendar(req, chosen.map(|wanted| wanted.period)),
+        panel,
+    ))
 }
 
 /// Reads the booking that the address describes. The default is the week's first free time.
@@ -113,8 +117,12 @@ fn choose(
     if let Some(start) = begins.or_else(|| week.first_start()) {
         let ends = ends(booker, start);
         let price = |end: &DateTime<Utc>| resource.price(Period { start, end: *end });
-        let shortest = ends.first().map_or(start + TimeDelta::hours(1), |it| it.0);
-        let is_daily = resource.cost_model.is_some_and(|it| it.per == Unit::Day);
+        let shortest = ends
+            .first()
+            .map_or(start + TimeDelta::hours(1), |end| end.0);
+        let is_daily = resource
+            .cost_model
+            .is_some_and(|cost| cost.per == Unit::Day);
         // A price per day pays for the whole day.
         let whole_day = (ends.iter().map(|(end, _)| *end))
             .rfind(|end| is_daily && price(end) == price(&shortest));
@@ -136,7 +144,8 @@ fn choose(
 
 /// Returns the usual ends of a booking from `start`, with their lengths, as far as the resource stays free.
 fn ends(booker: &Booker<'_>, start: DateTime<Utc>) -> Vec<(DateTime<Utc>, TimeDelta)> {
-    let (ctx, end) = (booker.ctx, start + TimeDelta::days(8));
+    let ctx = booker.ctx;
+    let end = start + TimeDelta::days(8);
     let free = (ctx.hub).availability(&ctx.caller, booker.resource.head.id, Period { start, end });
     // A time that is out of range has no ends. Its quote explains why.
     let free = free.unwrap_or_default();
@@ -163,18 +172,22 @@ fn ends(booker: &Booker<'_>, start: DateTime<Utc>) -> Vec<(DateTime<Utc>, TimeDe
 
 /// Adds the fields that determine a booking's price, and reads them.
 fn read(form: &mut Form<'_>, booker: &Booker<'_>, resource: &Resource) -> Option<Reservation> {
-    let (req, own) = (form.req, booker.ctx.caller.cooperative()?);
-    let (start, end) = (form.minute("begins"), form.minute("ends"));
+    let req = form.req;
+    let own = booker.ctx.caller.cooperative()?;
+    let start = form.minute("begins");
+    let end = form.minute("ends");
     let weeks = form.optional(|form| form.number("weeks", 1..=MAX_LIST as u64));
     let mut others = booker.ctx.hub.partners(&booker.ctx.caller);
     others.retain(|id| *id != own);
     let sharer = form.optional(|form| form.cooperative("sharer", others));
-    let exchanges = booker.exchanges.iter().map(|one| {
-        let label = match one.exchange() {
-            Some(it) if it.proposal.requested_period.is_some() => req.exchange_days(&it.proposal),
-            _ => req.time(one.head.created_at),
+    let exchanges = booker.exchanges.iter().map(|exchange| {
+        let label = match exchange.exchange() {
+            Some(terms) if terms.proposal.requested_period.is_some() => {
+                req.exchange_days(&terms.proposal)
+            }
+            _ => req.time(exchange.head.created_at),
         };
-        (one.head.id, one.head.id.to_string(), label.text)
+        (exchange.head.id, exchange.head.id.to_string(), label.text)
     });
     let exchange_id = match exchanges.len() {
         0 => None,
@@ -218,7 +231,9 @@ impl<'v> Panel<'v> {
     }
 
     fn describe(&mut self, booker: &Booker<'_>, resource: &Resource, wanted: &Reservation) {
-        let (req, ctx, Period { start, end }) = (self.req, booker.ctx, wanted.period);
+        let req = self.req;
+        let ctx = booker.ctx;
+        let Period { start, end } = wanted.period;
         if !ctx.caller.may(Permission::TakePart) {
             self.obstacle = Some(Obstacle {
                 sentence: Some(req.t("share-guest")),
@@ -264,7 +279,8 @@ fn duration(req: &RequestContext, length: TimeDelta) -> String {
 
 /// States the cooperative's mandate, if it applies to this resource.
 fn limit(booker: &Booker<'_>, resource: &Resource) -> Option<String> {
-    let (req, own) = (booker.ctx.req, booker.ctx.caller.cooperative()?);
+    let req = booker.ctx.req;
+    let own = booker.ctx.caller.cooperative()?;
     let mandate = req.read_commons(|state| {
         let registration = &state.cooperative(own).ok()?.registration;
         registration.arrangements.mandate
@@ -275,7 +291,8 @@ fn limit(booker: &Booker<'_>, resource: &Resource) -> Option<String> {
 
 impl Offer {
     fn new(booker: &Booker<'_>, resource: &Resource, quote: &Quote, options: &Form<'_>) -> Self {
-        let (req, reservation) = (booker.ctx.req, &quote.reservation);
+        let req = booker.ctx.req;
+        let reservation = &quote.reservation;
         let length = duration(req, reservation.period.end - reservation.period.start);
         let mut fields: Vec<_> = ["begins", "ends", "weeks", "sharer", "firmly"]
             .map(|name| (name, options.text(name)))
@@ -295,7 +312,9 @@ impl Offer {
                 (None, Some(_)) => req.t("share-covered"),
                 (None, None) => req.t("commons-free"),
             },
-            requirements: requirements.map(|one| req.words.foreign(one)).collect(),
+            requirements: requirements
+                .map(|requirement| req.words.foreign(requirement))
+                .collect(),
             notes: notes(booker, resource, quote),
             fields,
         }
@@ -304,10 +323,13 @@ impl Offer {
 
 /// Says who pays and who confirms, and what cancelling or damage would cost.
 fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String> {
-    let (req, reservation) = (booker.ctx.req, &quote.reservation);
-    let (words, owner) = (&req.words, booker.resource.head.home);
+    let req = booker.ctx.req;
+    let reservation = &quote.reservation;
+    let words = &req.words;
+    let owner = booker.resource.head.home;
     let charges = quote.costs.iter().map(|(payer, share)| {
-        let (name, amount) = (req.aggregate_link(*payer).text, req.money(*share).text);
+        let name = req.aggregate_link(*payer).text;
+        let amount = req.money(*share).text;
         say!(words, "share-charged", name = name, amount = amount)
     });
     let mut notes: Vec<_> = charges.collect();
@@ -340,7 +362,8 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
         None => req.t("share-cancel-free"),
         Some(rule) => {
             let until = reservation.period.start - TimeDelta::hours(rule.notice_hours.into());
-            let (percent, time) = (u32::from(rule.fee_percent), req.time(until).text);
+            let percent = u32::from(rule.fee_percent);
+            let time = req.time(until).text;
             if until > booker.now {
                 say!(words, "share-cancel-until", time = time, percent = percent)
             } else {
@@ -353,7 +376,9 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
 
 impl Obstacle {
     fn new(booker: &Booker<'_>, wanted: &Reservation, refusal: folkmoot_commons::Refusal) -> Self {
-        let (ctx, req, head) = (booker.ctx, booker.ctx.req, &booker.resource.head);
+        let ctx = booker.ctx;
+        let req = booker.ctx.req;
+        let head = &booker.resource.head;
         let action = match refusal.rule {
             Rule::Taken if req.query_param("firmly") != "wait" => Some(req.nav_link(
                 "firmly-wait",

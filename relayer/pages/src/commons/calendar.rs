@@ -23,7 +23,7 @@ const LAST_WEEK: i32 = 104;
 /// How far ahead the pages look for the next free time.
 pub(super) const LOOKAHEAD: TimeDelta = TimeDelta::weeks(8);
 
-/// What the visitor can do with one hour.
+/// Whether the visitor can book an hour.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Hour {
     /// A booking can start at this time.
@@ -74,7 +74,9 @@ struct Cell {
 impl Week {
     /// Reads the week that the address asks for. The default is the first with a free time.
     pub fn read(booker: &Booker<'_>, begins: Option<DateTime<Utc>>) -> Result<Self, Refusal> {
-        let (ctx, req, id) = (booker.ctx, booker.ctx.req, booker.resource.head.id);
+        let ctx = booker.ctx;
+        let req = booker.ctx.req;
+        let id = booker.resource.head.id;
         let today = req.local(booker.now).date();
         let week_of = |at| (req.local(at).date() - today).get_days() / 7;
         let asked = |name| req.query_param(name).parse::<u8>().ok().map(i32::from);
@@ -93,9 +95,10 @@ impl Week {
         let free = ctx.hub.availability(&ctx.caller, id, whole)?;
         let (own, taken) = reserved(ctx, id, whole);
         let cell = |date, hour| {
-            let (start, end) = (at_hour(req, date, hour), at_hour(req, date, hour + 1));
+            let start = at_hour(req, date, hour);
+            let end = at_hour(req, date, hour + 1);
             let time = Period { start, end };
-            let overlaps = |all: &[Period]| all.iter().any(|one| one.overlaps(time));
+            let overlaps = |all: &[Period]| all.iter().any(|period| period.overlaps(time));
             let state = match slot_in(time, &free, booker.now) {
                 Some(slot) if booker.can_book(slot) => Hour::Bookable(slot.start),
                 Some(slot) => Hour::Free(slot.start),
@@ -227,11 +230,12 @@ pub fn slot_in(hour: Period, free: &[Period], now: DateTime<Utc>) -> Option<Peri
 
 /// Looks from now, or from the first day of an exchange if the visitor can book only under one.
 fn first_free(booker: &Booker<'_>) -> Result<Option<DateTime<Utc>>, Refusal> {
-    let (ctx, resource) = (booker.ctx, booker.resource);
-    let access = resource.resource().map(|it| it.access_model);
+    let ctx = booker.ctx;
+    let resource = booker.resource;
+    let access = resource.resource().map(|offer| offer.access_model);
     let days = (booker.exchanges.iter())
         .filter(|_| access == Some(Access::ByExchange))
-        .filter_map(|one| one.exchange()?.proposal.requested_period);
+        .filter_map(|exchange| exchange.exchange()?.proposal.requested_period);
     let first_day = days.map(|days| days.start_date).min();
     let start = first_day.and_then(|day| day.and_hms_opt(12, 0, 0));
     let start = start.map_or(booker.now, |start| start.and_utc().max(booker.now));
@@ -245,8 +249,8 @@ fn reserved(ctx: &PageContext<'_>, resource: Uuid, time: Period) -> (Vec<Period>
     let cooperative = ctx.caller.cooperative();
     ctx.hub.read(|state| {
         let own = (state.in_memory())
-            .filter(|one| Some(one.head.initiator.cooperative) == cooperative)
-            .filter_map(|one| one.slot())
+            .filter(|aggregate| Some(aggregate.head.initiator.cooperative) == cooperative)
+            .filter_map(|aggregate| aggregate.slot())
             .filter(|(id, period)| *id == resource && period.overlaps(time));
         let taken = state.unavailable(resource, cooperative);
         (
@@ -265,12 +269,14 @@ fn at_hour(req: &RequestContext, date: Date, hour: i8) -> DateTime<Utc> {
 
 /// Exports the free times of two weeks, from a Monday. The parameter `ahead` counts fortnights.
 pub(super) fn export(ctx: &mut PageContext<'_>, resource: Uuid) -> Result<(), Refusal> {
-    let (req, now) = (ctx.req, ctx.hub.now()?);
+    let req = ctx.req;
+    let now = ctx.hub.now()?;
     let ahead: u8 = req.query_param("ahead").parse().unwrap_or(0);
     let today = req.local(now).date();
     let skipped = 14 * i32::from(ahead) - i32::from(today.weekday().to_monday_zero_offset());
     let midnight = |days: i32| at_hour(req, today.saturating_add(days.days()), 0);
-    let (start, end) = (midnight(skipped).max(now), midnight(skipped + 14));
+    let start = midnight(skipped).max(now);
+    let end = midnight(skipped + 14);
     let free = (ctx.hub).availability(&ctx.caller, resource, Period { start, end })?;
     (ctx.page).export("free-times", ["begins", "until"], free, |time| {
         [time.start, time.end].map(|at| req.instant(unix(at)))

@@ -61,17 +61,18 @@ struct Contact {
     address: Option<String>,
 }
 
-pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(), Refusal> {
-    let (req, head) = (ctx.req, &one.head);
-    let kind = req.words.term("aggregate", one.kind().as_str());
+pub(super) async fn show(ctx: &mut PageContext<'_>, aggregate: &Aggregate) -> Result<(), Refusal> {
+    let req = ctx.req;
+    let head = &aggregate.head;
+    let kind = req.words.term("aggregate", aggregate.kind().as_str());
     let title = req.aggregate_link(head.id).text;
     ctx.begin(format!("{kind}: {title}"));
-    if ctx.hub.read(|state| state.has_lost_days(one)) {
+    if ctx.hub.read(|state| state.has_lost_days(aggregate)) {
         ctx.page.warning(req.t("share-days-lost"));
     }
-    let confirmation = Confirmation::of(req, one);
-    let mut facts = facts(ctx, one);
-    if one.booking().is_some() {
+    let confirmation = Confirmation::of(req, aggregate);
+    let mut facts = facts(ctx, aggregate);
+    if aggregate.booking().is_some() {
         facts.insert(0, ("booked-by", borrowers::booker(ctx, head).await?.into()));
     }
     let transfer = Transfer::of(ctx, head);
@@ -80,18 +81,18 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         "status" => false,
         "when" => confirmation.is_none(),
         // The booker and the contact name both sides.
-        "between" => one.booking().is_none(),
+        "between" => aggregate.booking().is_none(),
         // A single payer's line has the whole amount.
-        "amount" => one.booking_costs().len() != 1,
+        "amount" => aggregate.booking_costs().len() != 1,
         // For a confirmed booking, these are about the hand-over.
         "awaiting" | "lapses" => !is_booked,
         _ => true,
     });
     let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, head, motion));
-    let events = audit_trail::events(ctx, one).await?;
-    let mut steps = steps::build(ctx, one, &events);
+    let events = audit_trail::events(ctx, aggregate).await?;
+    let mut steps = steps::build(ctx, aggregate, &events);
     let disputes = disputes(ctx, head);
-    let (timeline, verify) = audit_trail::build(ctx, one, events).await?;
+    let (timeline, verify) = audit_trail::build(ctx, aggregate, events).await?;
     let screen = Screen {
         req,
         kind,
@@ -107,7 +108,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         disputes,
         next_steps: steps.take_open(),
         rare_steps: steps,
-        contact: Contact::of(ctx, one),
+        contact: Contact::of(ctx, aggregate),
         timeline,
         verify,
     };
@@ -116,12 +117,13 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
 }
 
 /// Returns the aggregate's status and terms.
-pub(super) fn facts(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<(&'static str, Text)> {
-    let (req, head) = (ctx.req, &one.head);
+pub(super) fn facts(ctx: &PageContext<'_>, aggregate: &Aggregate) -> Vec<(&'static str, Text)> {
+    let req = ctx.req;
+    let head = &aggregate.head;
     let first = [
         ("status", req.aggregate_status(head)),
         ("between", req.cooperatives(&head.participants)),
-        ("amount", req.money(one.effective_amount())),
+        ("amount", req.money(aggregate.effective_amount())),
     ];
     let last = [
         ("awaiting", req.cooperatives(&head.awaiting)),
@@ -132,7 +134,7 @@ pub(super) fn facts(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<(&'static str
     ];
     first
         .into_iter()
-        .chain(terms(ctx, one))
+        .chain(terms(ctx, aggregate))
         .chain(last)
         .collect()
 }
@@ -141,17 +143,21 @@ pub(super) fn disputes(ctx: &mut PageContext<'_>, head: &Head) -> Vec<ProposalCa
     let audience = ctx.hub.audience(&ctx.caller);
     let disputes: Vec<_> = ctx.hub.read(|state| {
         let all = state.disputes(head.id);
-        all.filter(|one| ctx.caller.sees(one) && audience.admits(one))
+        all.filter(|dispute| ctx.caller.sees(dispute) && audience.admits(dispute))
             .cloned()
             .collect()
     });
     lists::export(ctx, "disputed", &disputes);
-    (disputes.iter().map(|one| ctx.req.aggregate_card(one))).collect()
+    (disputes
+        .iter()
+        .map(|dispute| ctx.req.aggregate_card(dispute)))
+    .collect()
 }
 
 /// Lists each cooperative that has to decide, with its proposal once there is one.
 fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<ProposalCard> {
-    let (req, hub) = (ctx.req, ctx.hub);
+    let req = ctx.req;
+    let hub = ctx.hub;
     let rows = motion.deciders.iter().map(|&id| {
         let payment = motion.payments.iter().find(|payment| payment.from == id);
         let group = req.read_commons(|state| req.any_group(state.group_of(id)?));
@@ -182,10 +188,8 @@ fn deciders(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) -> Vec<Prop
         let pays = req.money(payment.map(|payment| payment.amount));
         (req.aggregate_link(id), pays, link, status)
     });
-    let (rows, columns) = (
-        rows.collect::<Vec<_>>(),
-        ["cooperative", "pays", "proposal", "status"],
-    );
+    let rows = rows.collect::<Vec<_>>();
+    let columns = ["cooperative", "pays", "proposal", "status"];
     (ctx.page).export(
         "deciders",
         columns,
@@ -238,8 +242,9 @@ impl Transfer {
 }
 
 impl Confirmation {
-    fn of(req: &RequestContext, one: &Aggregate) -> Option<Self> {
-        let (head, period) = (&one.head, one.booking()?.request.period);
+    fn of(req: &RequestContext, aggregate: &Aggregate) -> Option<Self> {
+        let head = &aggregate.head;
+        let period = aggregate.booking()?.request.period;
         let names = req.cooperatives(&head.awaiting).text;
         let (icon, headline) = match head.status {
             Status::Confirmed => (Icon::Check, req.t("share-booked")),
@@ -252,14 +257,16 @@ impl Confirmation {
             icon,
             headline,
             when: req.period(period).text,
-            calendar: (one.slot()).map(|_| req.nav_link("share-add-to-calendar", file)),
+            calendar: (aggregate.slot()).map(|_| req.nav_link("share-add-to-calendar", file)),
         })
     }
 }
 
 impl Contact {
-    fn of(ctx: &PageContext<'_>, one: &Aggregate) -> Option<Self> {
-        let (req, head, resource) = (ctx.req, &one.head, one.booking()?.request.resource_id);
+    fn of(ctx: &PageContext<'_>, aggregate: &Aggregate) -> Option<Self> {
+        let req = ctx.req;
+        let head = &aggregate.head;
+        let resource = aggregate.booking()?.request.resource_id;
         let other = if ctx.caller.cooperative() == Some(head.home) {
             head.initiator.cooperative
         } else {
@@ -272,7 +279,7 @@ impl Contact {
             .filter_map(|seat| group?.state.seats.get(SeatId(*seat)))
             .filter(|seat| seat.left_at.is_none());
         let resource = ctx.hub.aggregate(&ctx.caller, resource).ok();
-        let place = (resource.as_ref()).and_then(|one| one.resource()?.location.as_ref());
+        let place = (resource.as_ref()).and_then(|offer| offer.resource()?.location.as_ref());
         let name = req.aggregate_link(other);
         Some(Self {
             avatar: Avatar::group(&name.text),

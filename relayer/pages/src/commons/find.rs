@@ -38,7 +38,7 @@ struct Screen<'v> {
     cards: Vec<Card>,
     empty: Option<EmptyState>,
     next: Option<Link>,
-    /// What the visitor must do before they can book.
+    /// The step that the visitor must take before they can book.
     first_step: Option<(String, Link)>,
     requests: Vec<ProposalCard>,
     /// The number of requests that don't fit.
@@ -59,7 +59,8 @@ struct Card {
 
 pub(super) fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     ctx.section("commons");
-    let (req, mut filters) = (ctx.req, Form::filter(ctx.req));
+    let req = ctx.req;
+    let mut filters = Form::filter(ctx.req);
     let currency = (ctx.caller.cooperative()).and_then(|own| req.currency_of(own));
     let search = filter::read(&mut filters, currency);
     ctx.page.check(&filters);
@@ -106,7 +107,8 @@ fn other_pages(ctx: &PageContext<'_>) -> Vec<Link> {
 
 impl<'v> Screen<'v> {
     fn new(ctx: &PageContext<'v>, filters: Form<'v>) -> Self {
-        let (req, caller) = (ctx.req, &ctx.caller);
+        let req = ctx.req;
+        let caller = &ctx.caller;
         let used = filter::FILTERS.map(|name| (name, req.query_param(name)));
         let kept: Vec<_> = (used.into_iter())
             .filter(|(name, value)| *name != "sought" && !value.is_empty())
@@ -151,7 +153,7 @@ impl<'v> Screen<'v> {
         let found = found(ctx, search.clone())?;
         export(ctx, &found);
         let shown = found.items.iter().take(PAGE_SIZE as usize);
-        let cards = shown.filter_map(|one| Card::new(ctx, one));
+        let cards = shown.filter_map(|aggregate| Card::new(ctx, aggregate));
         self.cards = cards.collect();
         let next = found.next.map(|next| with(req, "after", &next.to_string()));
         self.next = next.map(|next| req.nav_link("rows-next", next));
@@ -171,31 +173,34 @@ impl<'v> Screen<'v> {
 }
 
 impl Card {
-    fn new(ctx: &PageContext<'_>, one: &Aggregate) -> Option<Self> {
-        let (req, resource) = (ctx.req, one.resource()?);
-        let owner = req.aggregate_link(one.head.home).text;
+    fn new(ctx: &PageContext<'_>, aggregate: &Aggregate) -> Option<Self> {
+        let req = ctx.req;
+        let resource = aggregate.resource()?;
+        let owner = req.aggregate_link(aggregate.head.home).text;
         Some(Self {
             title: Link {
-                label: req.words.foreign(&one.head.title),
-                href: path(one.head.id),
+                label: req.words.foreign(&aggregate.head.title),
+                href: path(aggregate.head.id),
             },
             category: req.words.foreign(&resource.resource_type),
             avatar: Avatar::group(&owner),
             owner,
             price: req.rate(resource).text,
-            chips: chips(ctx, one),
+            chips: chips(ctx, aggregate),
         })
     }
 }
 
 /// Says when a resource is next free, and whether booking it takes more than a click.
-pub(super) fn chips(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<Chip> {
-    let (req, now) = (ctx.req, ctx.hub.now().unwrap_or_default());
-    if one.head.status != Status::Active {
-        return vec![req.status_of(&one.head)];
+pub(super) fn chips(ctx: &PageContext<'_>, aggregate: &Aggregate) -> Vec<Chip> {
+    let req = ctx.req;
+    let now = ctx.hub.now().unwrap_or_default();
+    if aggregate.head.status != Status::Active {
+        return vec![req.status_of(&aggregate.head)];
     }
-    let (start, end) = (now, now + LOOKAHEAD);
-    let free = (ctx.hub).availability(&ctx.caller, one.head.id, Period { start, end });
+    let start = now;
+    let end = now + LOOKAHEAD;
+    let free = (ctx.hub).availability(&ctx.caller, aggregate.head.id, Period { start, end });
     let next = free.ok().map(|free| match free.first() {
         Some(free) if free.start <= now => Chip::new(req.t("share-free-now"), Tone::Good),
         Some(free) => {
@@ -204,8 +209,8 @@ pub(super) fn chips(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<Chip> {
         }
         None => Chip::new(req.t("share-not-free"), Tone::Neutral),
     });
-    let is_owner = ctx.caller.cooperative() == Some(one.head.home);
-    let access = (one.resource().map(|resource| resource.access_model))
+    let is_owner = ctx.caller.cooperative() == Some(aggregate.head.home);
+    let access = (aggregate.resource().map(|resource| resource.access_model))
         .filter(|access| *access == Access::Internal || (*access != Access::Open && !is_owner))
         .map(|access| Chip::new(req.words.term("access", access.as_str()), Tone::Neutral));
     next.into_iter().chain(access).collect()
@@ -217,7 +222,8 @@ fn categories(
     mut search: Search,
     found: Found,
 ) -> Result<Vec<(Link, bool)>, Refusal> {
-    let (req, chosen) = (ctx.req, search.resource_type.take());
+    let req = ctx.req;
+    let chosen = search.resource_type.take();
     let counts = match chosen {
         Some(_) => ctx.hub.search(&ctx.caller, &search)?.types,
         None => found.types,
@@ -228,7 +234,8 @@ fn categories(
     let shown = (counts.iter().enumerate())
         .filter(|(nth, (name, _))| *nth < MAX_CATEGORIES || is_chosen(name))
         .map(|(_, (name, _))| {
-            let (label, href) = (req.words.foreign(name), with(req, "resource-type", name));
+            let label = req.words.foreign(name);
+            let href = with(req, "resource-type", name);
             (Link { label, href }, is_chosen(name))
         });
     let all = req.nav_link("share-all-categories", with(req, "resource-type", ""));
@@ -271,15 +278,18 @@ fn found(ctx: &PageContext<'_>, mut search: Search) -> Result<Found, Refusal> {
 
 fn export(ctx: &mut PageContext<'_>, found: &Found) {
     let req = ctx.req;
-    let resources = (found.items.iter()).filter_map(|one| Some((&one.head, one.resource()?)));
+    let resources =
+        (found.items.iter()).filter_map(|aggregate| Some((&aggregate.head, aggregate.resource()?)));
     let columns = ["what", "cooperative", "price", "access"];
-    (ctx.page).export("resources", columns, resources, |(head, one)| {
+    (ctx.page).export("resources", columns, resources, |(head, resource)| {
         [
             req.aggregate_link(head.id)
-                .noted(req.words.foreign(&one.resource_type)),
+                .noted(req.words.foreign(&resource.resource_type)),
             req.aggregate_link(head.home),
-            req.rate(one),
-            req.words.term("access", one.access_model.as_str()).into(),
+            req.rate(resource),
+            req.words
+                .term("access", resource.access_model.as_str())
+                .into(),
         ]
     });
 }

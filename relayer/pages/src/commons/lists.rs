@@ -46,58 +46,69 @@ pub(super) fn export_awaited(ctx: &mut PageContext<'_>) {
         return;
     };
     let audience = ctx.hub.audience(&ctx.caller);
-    let waits = |one: &&Aggregate| {
-        let mut deciders = one.head.motion.iter().flat_map(|motion| &motion.deciders);
-        one.head.awaiting.contains(&own)
+    let waits = |aggregate: &&Aggregate| {
+        let mut deciders = aggregate
+            .head
+            .motion
+            .iter()
+            .flat_map(|motion| &motion.deciders);
+        aggregate.head.awaiting.contains(&own)
             || deciders.any(|decider| *decider == own)
-            || one.head.status == Status::Open && ctx.caller.sees(one) && audience.admits(one)
+            || aggregate.head.status == Status::Open
+                && ctx.caller.sees(aggregate)
+                && audience.admits(aggregate)
     };
     // One row is enough to offer the export.
     let is_asked_for = ctx.req.query_param("table") == "awaited";
     let limit = if is_asked_for { usize::MAX } else { 1 };
     let mut waiting: Vec<Aggregate> = ctx.hub.read(|state| {
         // Open requests for aid may have left memory, so they are listed separately.
-        let is_open_aid =
-            |one: &Aggregate| one.kind() == Kind::MutualAid && one.head.status == Status::Open;
-        let others = state.in_memory().filter(|one| !is_open_aid(one));
+        let is_open_aid = |aggregate: &Aggregate| {
+            aggregate.kind() == Kind::MutualAid && aggregate.head.status == Status::Open
+        };
+        let others = state
+            .in_memory()
+            .filter(|aggregate| !is_open_aid(aggregate));
         others.filter(waits).take(limit).cloned().collect()
     });
     if is_asked_for {
         let open_aid = ctx.newest(Filter::Kind(Kind::MutualAid, Some(Status::Open)));
         waiting.extend(open_aid.into_iter().rev());
     }
-    waiting.sort_by_key(|one| one.head.created_at);
+    waiting.sort_by_key(|aggregate| aggregate.head.created_at);
     export(ctx, "awaited", &waiting);
 }
 
 pub(super) fn export(ctx: &mut PageContext<'_>, id: &'static str, all: &[Aggregate]) {
-    let (req, columns) = (ctx.req, ["what", "between", "when", "amount", "status"]);
-    ctx.page.export(id, columns, all, |one| {
-        let (when, amount) = req.time_and_amount(one);
+    let req = ctx.req;
+    let columns = ["what", "between", "when", "amount", "status"];
+    ctx.page.export(id, columns, all, |aggregate| {
+        let (when, amount) = req.time_and_amount(aggregate);
         [
-            req.head_link(&one.head)
-                .noted(req.words.term("aggregate", one.kind().as_str())),
-            req.cooperatives(&one.head.participants),
+            req.head_link(&aggregate.head)
+                .noted(req.words.term("aggregate", aggregate.kind().as_str())),
+            req.cooperatives(&aggregate.head.participants),
             when,
             amount,
-            req.aggregate_status(&one.head),
+            req.aggregate_status(&aggregate.head),
         ]
     });
 }
 
 pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
     ctx.section(name);
-    let (req, mut all) = (ctx.req, ctx.newest(Filter::Kind(kind, None)));
+    let req = ctx.req;
+    let mut all = ctx.newest(Filter::Kind(kind, None));
     let sought = Query::new(req.query_param("search"));
     let is_searchable = !all.is_empty();
-    all.retain(|one| sought.matches(&[&one.head.title]));
+    all.retain(|dealing| sought.matches(&[&dealing.head.title]));
     export(ctx, "dealings", &all);
     let (shown, pager) = ctx.page.paginate("dealings", all);
-    let cards = shown.iter().map(|one| {
-        let mut card = req.aggregate_card(one);
-        let between = req.cooperatives(&one.head.participants).text;
+    let cards = shown.iter().map(|dealing| {
+        let mut card = req.aggregate_card(dealing);
+        let between = req.cooperatives(&dealing.head.participants).text;
         card.details.insert(0, between);
-        card.avatar = Some(Avatar::group(&req.aggregate_link(one.head.home).text));
+        card.avatar = Some(Avatar::group(&req.aggregate_link(dealing.head.home).text));
         card
     });
     let empty = EmptyState {
@@ -137,10 +148,8 @@ fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'
     let partners = ctx.hub.partners(&ctx.caller);
     let form = match kind {
         Kind::MutualAid => ctx.form("mutual_aid_requested", |form| {
-            let (need, description) = (
-                form.line("need", MAX_NAME),
-                form.optional_text("description"),
-            );
+            let need = form.line("need", MAX_NAME);
+            let description = form.optional_text("description");
             Some(FormCommand::record(Fact::AidRequested(AidRequest {
                 need: need?,
                 description,
@@ -148,12 +157,10 @@ fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'
         }),
         Kind::Labour => ctx.form("labor_contribution_recorded", |form| {
             form.preset("beneficiary", own);
-            let (work, beneficiary, date, minutes) = (
-                form.line("work", MAX_NAME),
-                form.cooperative("beneficiary", partners.iter().copied()),
-                form.parsed("day", Control::Date),
-                form.parsed("minutes", Control::Number),
-            );
+            let work = form.line("work", MAX_NAME);
+            let beneficiary = form.cooperative("beneficiary", partners.iter().copied());
+            let date = form.parsed("day", Control::Date);
+            let minutes = form.parsed("minutes", Control::Number);
             Some(FormCommand::record(Fact::LabourRecorded(Labour {
                 work: work?,
                 beneficiary: beneficiary?,
@@ -196,10 +203,8 @@ fn investment(form: &mut Form<'_>, recipient: Uuid, partners: &[Uuid]) -> Option
             weight: weight.parse().ok()?,
         })
     };
-    let (title, description) = (
-        form.line("name", MAX_NAME),
-        form.optional_text("description"),
-    );
+    let title = form.line("name", MAX_NAME);
+    let description = form.optional_text("description");
     let shares = form.read_by("shares", Control::Area, |text| {
         text.lines().map(share).collect()
     });
@@ -220,16 +225,21 @@ fn investment(form: &mut Form<'_>, recipient: Uuid, partners: &[Uuid]) -> Option
 pub(super) fn costs(ctx: &mut PageContext<'_>) {
     ctx.section("costs");
     let with_payments = ctx.newest(Filter::WithPayments);
-    let is_own = |one: &&Aggregate| ctx.caller.is_among(false, &one.head.participants);
+    let is_own = |aggregate: &&Aggregate| ctx.caller.is_among(false, &aggregate.head.participants);
     let of = |head: &Head, payments: &[Payment]| {
         payments
             .iter()
-            .map(|one| (ctx.req.head_link(head), *one))
+            .map(|payment| (ctx.req.head_link(head), *payment))
             .collect::<Vec<_>>()
     };
     let mut transfers = Transfers::new(ctx.req);
-    let (mut paid, mut on_the_way) = (Vec::new(), Vec::new());
-    for head in with_payments.iter().filter(is_own).map(|one| &one.head) {
+    let mut paid = Vec::new();
+    let mut on_the_way = Vec::new();
+    for head in with_payments
+        .iter()
+        .filter(is_own)
+        .map(|aggregate| &aggregate.head)
+    {
         for (payment, has_arrived) in transfers.of(head) {
             let list = if has_arrived {
                 &mut paid
@@ -241,7 +251,8 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
     }
     let owed = ctx.hub.read(|state| {
         let own = state.in_memory().rev().filter(is_own);
-        own.flat_map(|one| of(&one.head, one.head.owed())).collect()
+        own.flat_map(|aggregate| of(&aggregate.head, aggregate.head.owed()))
+            .collect()
     });
     let req = ctx.req;
     let nothing_owed = EmptyState {
@@ -312,7 +323,8 @@ fn payments<'v>(
     all: Vec<(Text, Payment)>,
     empty: Option<EmptyState>,
 ) -> List<'v> {
-    let (req, columns) = (ctx.req, ["what", "payer", "payee", "amount"]);
+    let req = ctx.req;
+    let columns = ["what", "payer", "payee", "amount"];
     ctx.page.export(id, columns, &all, |(link, payment)| {
         let [from, to] = [payment.from, payment.to].map(|id| req.aggregate_link(id));
         [link.clone(), from, to, req.money(payment.amount)]
@@ -345,20 +357,21 @@ fn payments<'v>(
 }
 
 /// Answers with one booking as a calendar file, together with the other current dates of its series.
-pub(super) fn calendar_of_one(ctx: &mut PageContext<'_>, one: &Aggregate) {
-    let (req, series) = (ctx.req, |one: &Aggregate| one.booking()?.request.series_id);
-    let mut dates: Vec<_> = event(req, one).into_iter().collect();
-    if series(one).is_some() {
+pub(super) fn calendar_of_one(ctx: &mut PageContext<'_>, booking: &Aggregate) {
+    let req = ctx.req;
+    let series = |booking: &Aggregate| booking.booking()?.request.series_id;
+    let mut dates: Vec<_> = event(req, booking).into_iter().collect();
+    if series(booking).is_some() {
         ctx.hub.read(|state| {
             let others = state.in_memory().filter(|other| {
-                series(other) == series(one)
-                    && other.head.id != one.head.id
+                series(other) == series(booking)
+                    && other.head.id != booking.head.id
                     && ctx.caller.sees(other)
             });
             dates.extend(others.filter_map(|other| event(req, other)));
         });
     }
-    (ctx.page).attempt(Ok(calendar_of(req, &one.head.title, &dates)));
+    (ctx.page).attempt(Ok(calendar_of(req, &booking.head.title, &dates)));
 }
 
 pub(super) fn calendar(ctx: &mut PageContext<'_>) {
@@ -383,11 +396,11 @@ pub(crate) fn bookings_of(req: &RequestContext, group: &str, wallet: &str) -> Ve
 }
 
 fn bookings(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<CalendarEvent> {
-    let date = |one: &Aggregate| event(req, one);
+    let date = |booking: &Aggregate| event(req, booking);
     let mut dates: Vec<_> = hub.read(|state| {
         let current = state
             .in_memory()
-            .filter(|one| one.slot().is_some() && caller.sees(one));
+            .filter(|booking| booking.slot().is_some() && caller.sees(booking));
         current.filter_map(date).collect()
     });
     for status in [Status::Cancelled, Status::Lapsed, Status::Annulled] {
@@ -401,12 +414,13 @@ fn bookings(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<CalendarEve
     dates
 }
 
-fn event(req: &RequestContext, one: &Aggregate) -> Option<CalendarEvent> {
-    let (id, period) = (one.head.id, one.booking()?.request.period);
+fn event(req: &RequestContext, booking: &Aggregate) -> Option<CalendarEvent> {
+    let id = booking.head.id;
+    let period = booking.booking()?.request.period;
     let [at, until] = [period.start, period.end].map(|at| at.timestamp().cast_unsigned());
-    let status = match one.head.status {
+    let status = match booking.head.status {
         Status::Held => EventStatus::Tentative,
-        _ if one.slot().is_some() => EventStatus::Confirmed,
+        _ if booking.slot().is_some() => EventStatus::Confirmed,
         // A program that imported the booking earlier removes it only if it is listed as cancelled.
         Status::Cancelled | Status::Lapsed | Status::Annulled if until > req.now() => {
             EventStatus::Cancelled
@@ -418,9 +432,9 @@ fn event(req: &RequestContext, one: &Aggregate) -> Option<CalendarEvent> {
         at,
         until: Some(until),
         status: Some(status),
-        revision: one.head.version.saturating_sub(1),
+        revision: booking.head.version.saturating_sub(1),
         place: String::new(),
-        summary: one.head.title.clone(),
+        summary: booking.head.title.clone(),
         url: format!("{}{}", req.site.settings.origin, path(id)),
     })
 }

@@ -14,7 +14,7 @@ pub(super) struct Quote {
     /// The reservation that was asked for, with an exchange added if it needs one.
     pub reservation: Reservation,
     pub dates: usize,
-    /// What each cooperative pays for all dates. Empty if nobody pays, or an exchange covers it.
+    /// Each cooperative's cost for all dates. Empty if nobody pays, or an exchange covers it.
     pub costs: Vec<(Uuid, Money)>,
     /// The cooperatives that would have to confirm the booking.
     pub confirmers: Vec<Uuid>,

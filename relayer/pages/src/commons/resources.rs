@@ -42,25 +42,19 @@ fn today(ctx: &PageContext<'_>) -> Result<NaiveDate, Refusal> {
 pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> Result<(), Refusal> {
     ctx.section(revised.map_or("offer", |_| "revise"));
     ctx.caller.needs(Permission::Offer)?;
-    let (currency, today, old) = (
-        ctx.req.currency_of(ctx.caller.acting()?.cooperative),
-        today(ctx)?,
-        revised.and_then(Aggregate::resource),
-    );
+    let currency = ctx.req.currency_of(ctx.caller.acting()?.cooperative);
+    let today = today(ctx)?;
+    let old = revised.and_then(Aggregate::resource);
     let form = ctx.form("resource_registered", |form| {
         old.into_iter().for_each(|old| fill(form, old));
         form.preset("access", Access::Open);
         let expected_version = revised.and_then(|old| form.seen_version(old));
-        let (name, resource_type, description) = (
-            form.line("name", MAX_NAME),
-            form.optional(|form| form.line("resource-type", MAX_NAME)),
-            form.optional_text("description"),
-        );
-        let (access_model, cost_model, requirements) = (
-            form.term("access", Access::ALL, Access::as_str),
-            cost(form, currency),
-            form.entries("requirements"),
-        );
+        let name = form.line("name", MAX_NAME);
+        let resource_type = form.optional(|form| form.line("resource-type", MAX_NAME));
+        let description = form.optional_text("description");
+        let access_model = form.term("access", Access::ALL, Access::as_str);
+        let cost_model = cost(form, currency);
+        let requirements = form.entries("requirements");
         let address = form.optional(|form| form.line("street", MAX_NAME));
         let place = if address.is_some() {
             form.coordinates("coordinates")
@@ -179,11 +173,9 @@ fn cost(form: &mut Form<'_>, currency: Option<Currency>) -> Option<CostModel> {
     ] {
         form.preset(name, usual);
     }
-    let (rate, per, deposit) = (
-        form.money("rate", currency),
-        form.term("per", Unit::ALL, Unit::as_str),
-        form.optional(|form| form.money("pledge", currency)),
-    );
+    let rate = form.money("rate", currency);
+    let per = form.term("per", Unit::ALL, Unit::as_str);
+    let deposit = form.optional(|form| form.money("pledge", currency));
     let late = form
         .parsed("late-hours", Control::Number)
         .zip(form.parsed("late-fee", Control::Number));
@@ -203,14 +195,13 @@ fn cost(form: &mut Form<'_>, currency: Option<Currency>) -> Option<CostModel> {
 }
 
 pub(super) fn exchange(ctx: &mut PageContext<'_>, Aggregate { head, .. }: &Aggregate) {
-    let (req, own) = (ctx.req, ctx.caller.cooperative());
+    let req = ctx.req;
+    let own = ctx.caller.cooperative();
     ctx.begin(say!(req.words, "submit-resource_exchange_proposed"));
     let form = ctx.form("resource_exchange_proposed", |form| {
-        let (purpose, first, last) = (
-            form.optional_text("what-for"),
-            form.parsed("first-day", Control::Date),
-            form.parsed("last-day", Control::Date),
-        );
+        let purpose = form.optional_text("what-for");
+        let first = form.parsed("first-day", Control::Date);
+        let last = form.parsed("last-day", Control::Date);
         let exchange_terms = ExchangeTerms {
             cost_sharing_amount: form
                 .optional(|form| form.money("money", req.currency_of(head.home)))
@@ -220,7 +211,8 @@ pub(super) fn exchange(ctx: &mut PageContext<'_>, Aggregate { head, .. }: &Aggre
                 .optional(|form| form.parsed("hours", Control::Number))
                 .unwrap_or(0),
         };
-        let (steps, insurance_arranged) = (form.entries("steps"), form.yes_no("insured"));
+        let steps = form.entries("steps");
+        let insurance_arranged = form.yes_no("insured");
         let requested_period = Some(Days {
             start_date: first?,
             end_date: last?,

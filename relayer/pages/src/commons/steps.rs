@@ -76,7 +76,8 @@ impl<'v> Builder<'_, 'v> {
         name: &'static str,
         fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
     ) {
-        let (req, aside) = (self.ctx.req, format!("aside-{name}"));
+        let req = self.ctx.req;
+        let aside = format!("aside-{name}");
         let fold = req.words.knows(&aside).then(|| req.t(&aside));
         self.add_in(fold, name, fields);
     }
@@ -100,11 +101,13 @@ impl<'v> Builder<'_, 'v> {
     /// visitor sees the error.
     fn step(
         &mut self,
-        one: &Aggregate,
+        aggregate: &Aggregate,
         like: &Fact,
         fields: impl FnOnce(&mut Form<'v>) -> Option<Fact>,
     ) {
-        let (ctx, name, id) = (&*self.ctx, like.name(), one.head.id);
+        let ctx = &*self.ctx;
+        let name = like.name();
+        let id = aggregate.head.id;
         if is_allowed(ctx.hub, &ctx.caller, id, like) || Form::new(ctx.req, name).is_sent() {
             self.add(name, |form| {
                 Some(FormCommand::record(Request::about(id, fields(form)?)))
@@ -116,10 +119,11 @@ impl<'v> Builder<'_, 'v> {
 /// `events` are the aggregate's history, from which a correction chooses a step.
 pub(super) fn build<'v>(
     ctx: &mut PageContext<'v>,
-    one: &Aggregate,
+    aggregate: &Aggregate,
     events: &[Logged],
 ) -> Steps<'v> {
-    let (hub, groups) = (ctx.hub, ctx.hub.groups_ever_of(&ctx.caller.wallet));
+    let hub = ctx.hub;
+    let groups = ctx.hub.groups_ever_of(&ctx.caller.wallet);
     let steps = Steps {
         title: ctx.req.t("share-next-step"),
         more: ctx.req.t("wizard-options"),
@@ -127,28 +131,30 @@ pub(super) fn build<'v>(
     };
     let mut builder = Builder { ctx, steps };
     let req = builder.ctx.req;
-    if super::limit::payment(req, hub, &one.head).is_some() || Form::new(req, PAY).is_sent() {
-        builder.add(PAY, |_| Some(FormCommand::PayWithinLimit(one.head.id)));
+    if super::limit::payment(req, hub, &aggregate.head).is_some() || Form::new(req, PAY).is_sent() {
+        builder.add(PAY, |_| {
+            Some(FormCommand::PayWithinLimit(aggregate.head.id))
+        });
     }
-    let mut unproposed = hub.to_sign(&one.head).into_iter();
-    if let Some(own) = unproposed.find(|one| groups.contains(&one.group)) {
+    let mut unproposed = hub.to_sign(&unsigned.head).into_iter();
+    if let Some(own) = unproposed.find(|aggregate| groups.contains(&aggregate.group)) {
         // A cost that the treasurer can approve alone rarely needs a vote.
-        let payment = hub.payment_within_limit(&one.head, own.cooperative);
+        let payment = hub.payment_within_limit(&aggregate.head, own.cooperative);
         let fold = payment.map(|_| req.t("submit-put-to-vote"));
         builder.add_in(fold, "put-to-vote", |_| {
-            let proposal = hub.proposal_for(&one.head, own.cooperative).ok()?;
+            let proposal = hub.proposal_for(&aggregate.head, own.cooperative).ok()?;
             Some(FormCommand::Propose(own.group, proposal))
         });
     }
-    add_facts(&mut builder, one, events);
+    add_facts(&mut builder, aggregate, events);
     builder.steps
 }
 
 /// The button states the fee. If a fee has begun to apply since the page was shown, the visitor is asked again.
-fn add_cancellation(steps: &mut Builder<'_, '_>, one: &Aggregate) {
+fn add_cancellation(steps: &mut Builder<'_, '_>, aggregate: &Aggregate) {
     let req = steps.ctx.req;
     let fact = Fact::BookingCancelled(Nothing {});
-    let cancelled = dry_run(steps.ctx.hub, &steps.ctx.caller, one.head.id, &fact);
+    let cancelled = dry_run(steps.ctx.hub, &steps.ctx.caller, aggregate.head.id, &fact);
     let fee = cancelled.and_then(|booking| booking.effective_amount());
     let cents = fee.map_or(0, |fee| fee.cents);
     let is_sent = Form::new(req, fact.name()).is_sent();
@@ -156,7 +162,7 @@ fn add_cancellation(steps: &mut Builder<'_, '_>, one: &Aggregate) {
     if is_unseen {
         steps.ctx.page.refusal(&Refusal::conflict("commons-stale"));
     }
-    steps.step(one, &fact.clone(), |form| {
+    steps.step(aggregate, &fact.clone(), |form| {
         form.hidden_field("fee", cents);
         if let Some(fee) = fee {
             let amount = req.money(fee).text;
@@ -166,15 +172,15 @@ fn add_cancellation(steps: &mut Builder<'_, '_>, one: &Aggregate) {
     });
 }
 
-fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate, events: &[Logged]) {
+fn add_facts(steps: &mut Builder<'_, '_>, aggregate: &Aggregate, events: &[Logged]) {
     for fact in PLAIN.map(|fact| fact(Nothing {})) {
-        steps.step(one, &fact.clone(), |_| Some(fact));
+        steps.step(aggregate, &fact.clone(), |_| Some(fact));
     }
-    of_its_kind(steps, one);
-    add_cancellation(steps, one);
+    of_its_kind(steps, aggregate);
+    add_cancellation(steps, aggregate);
     let withdrawn = Fact::Withdrawn(Nothing {});
-    steps.step(one, &withdrawn.clone(), |_| Some(withdrawn));
-    if !one.kind().is_dealing() {
+    steps.step(aggregate, &withdrawn.clone(), |_| Some(withdrawn));
+    if !aggregate.kind().is_dealing() {
         return;
     }
     let like = Correction {
@@ -183,7 +189,7 @@ fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate, events: &[Logged]) {
         amount: None,
         minutes: None,
     };
-    steps.step(one, &Fact::Corrected(like), |form| {
+    steps.step(aggregate, &Fact::Corrected(like), |form| {
         let req = form.req;
         let options = events.iter().map(|Logged { event, .. }| {
             (
@@ -194,7 +200,7 @@ fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate, events: &[Logged]) {
         });
         let version = form.choice("entry", options);
         let reason = form.line("right", MAX_NAME);
-        let minutes = one
+        let minutes = aggregate
             .labour()
             .and_then(|_| form.optional(|form| form.parsed("minutes", Control::Number)));
         Some(Fact::Corrected(Correction {
@@ -205,11 +211,14 @@ fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate, events: &[Logged]) {
         }))
     });
     if steps.ctx.caller.may(Permission::TakePart)
-        && steps.ctx.caller.is_among(false, &one.head.participants)
+        && steps
+            .ctx
+            .caller
+            .is_among(false, &aggregate.head.participants)
     {
         steps.add("dispute_raised", |form| {
             Some(FormCommand::record(Fact::DisputeRaised(Complaint {
-                about: one.head.id,
+                about: aggregate.head.id,
                 reason: form.line("wrong", MAX_NAME)?,
                 ..Complaint::default()
             })))
@@ -217,11 +226,11 @@ fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate, events: &[Logged]) {
     }
 }
 
-fn of_its_kind(steps: &mut Builder<'_, '_>, one: &Aggregate) {
-    let currency = steps.ctx.req.currency_of(one.head.home);
-    match &one.body {
+fn of_its_kind(steps: &mut Builder<'_, '_>, aggregate: &Aggregate) {
+    let currency = steps.ctx.req.currency_of(aggregate.head.home);
+    match &aggregate.body {
         Body::Booking(booking) => steps.step(
-            one,
+            aggregate,
             &Fact::BookingReturned(Return {
                 damage: booking.damage,
             }),
@@ -238,7 +247,7 @@ fn of_its_kind(steps: &mut Builder<'_, '_>, one: &Aggregate) {
             let step = exchange.steps_done + 1;
             // The form posts the step that the visitor saw, because it may have been completed since.
             steps.step(
-                one,
+                aggregate,
                 &Fact::ExchangeStepConfirmed(StepDone { step }),
                 |form| {
                     Some(Fact::ExchangeStepConfirmed(StepDone {
@@ -247,30 +256,31 @@ fn of_its_kind(steps: &mut Builder<'_, '_>, one: &Aggregate) {
                 },
             );
         }
-        Body::MutualAid(aid) => of_aid(steps, one, aid, currency),
+        Body::MutualAid(aid) => of_aid(steps, aggregate, aid, currency),
         Body::Dispute(_) => steps.step(
-            one,
+            aggregate,
             &Fact::ResolutionProposed(Resolution {
                 agreement: "any".to_owned(),
                 annul: false,
             }),
             |form| {
-                let (agreement, annul) = (form.lines("way-out", MAX_TEXT), form.yes_no("annul"));
+                let agreement = form.lines("way-out", MAX_TEXT);
+                let annul = form.yes_no("annul");
                 Some(Fact::ResolutionProposed(Resolution {
                     agreement: agreement?,
                     annul,
                 }))
             },
         ),
-        Body::Cooperative(cooperative) if one.head.status == Status::Active => {
+        Body::Cooperative(cooperative) if aggregate.head.status == Status::Active => {
             let registration = &cooperative.registration;
             let like = Fact::ArrangementsProposed(registration.arrangements.clone());
-            steps.step(one, &like, |form| {
+            steps.step(aggregate, &like, |form| {
                 arrangements(form, registration).map(Fact::ArrangementsProposed)
             });
         }
         Body::Member(member) if steps.ctx.caller.may(Permission::AssignRoles) => {
-            of_member(steps, one, member)
+            of_member(steps, aggregate, member)
         }
         _ => {}
     }
@@ -278,21 +288,19 @@ fn of_its_kind(steps: &mut Builder<'_, '_>, one: &Aggregate) {
 
 fn of_aid(
     steps: &mut Builder<'_, '_>,
-    one: &Aggregate,
+    aggregate: &Aggregate,
     aid: &MutualAid,
     currency: Option<Currency>,
 ) {
     steps.step(
-        one,
+        aggregate,
         &Fact::AidOffered(AidOffer {
             help: "any".to_owned(),
             amount: None,
         }),
         |form| {
-            let (help, amount) = (
-                form.line("help", MAX_NAME),
-                form.optional(|form| form.money("money", currency)),
-            );
+            let help = form.line("help", MAX_NAME);
+            let amount = form.optional(|form| form.money("money", currency));
             Some(Fact::AidOffered(AidOffer {
                 help: help?,
                 amount,
@@ -301,7 +309,7 @@ fn of_aid(
     );
     if let Some(&cooperative) = aid.offers.keys().next() {
         steps.step(
-            one,
+            aggregate,
             &Fact::AidAccepted(AidAcceptance { cooperative }),
             |form| {
                 form.preset("helper", cooperative);
@@ -313,9 +321,9 @@ fn of_aid(
     }
 }
 
-fn of_member(steps: &mut Builder<'_, '_>, one: &Aggregate, member: &Member) {
+fn of_member(steps: &mut Builder<'_, '_>, aggregate: &Aggregate, member: &Member) {
     steps.add("member_roles_assigned", |form| {
-        let expected_version = form.seen_version(one);
+        let expected_version = form.seen_version(aggregate);
         form.preset("given", member.roles.last().unwrap_or(&Role::Guest));
         let highest = form.term(
             "given",
@@ -328,8 +336,8 @@ fn of_member(steps: &mut Builder<'_, '_>, one: &Aggregate, member: &Member) {
             .collect();
         Some(FormCommand::record(Request {
             expected_version,
-            ..Request::about(one.head.id, Fact::RolesAssigned(Roles { roles }))
+            ..Request::about(aggregate.head.id, Fact::RolesAssigned(Roles { roles }))
         }))
     });
-    steps.add("erase", |_| Some(FormCommand::Erase(one.head.id)));
+    steps.add("erase", |_| Some(FormCommand::Erase(aggregate.head.id)));
 }

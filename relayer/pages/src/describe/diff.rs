@@ -215,7 +215,7 @@ fn is_moved(old: &[Change], new: &[Change]) -> bool {
         })
 }
 
-/// What one amendment of a proposal changed.
+/// The changes that one amendment made to a proposal.
 pub(crate) struct Version {
     pub(crate) title: String,
     /// False if the site lacks one of the two texts, so that only the titles are compared.

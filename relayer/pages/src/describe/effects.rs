@@ -1,4 +1,4 @@
-//! What a proposal does if it passes, and what it costs.
+//! Describes a proposal's effects and costs.
 
 mod folding;
 mod joint_rules;

@@ -1,4 +1,4 @@
-//! What pages say about groups on other sites.
+//! Describes groups on other sites.
 
 use std::sync::Arc;
 

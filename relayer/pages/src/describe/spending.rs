@@ -1,4 +1,4 @@
-//! What a proposal would spend, and what that would leave.
+//! Describes the money that a proposal would spend, and the balance that would be left.
 
 use std::collections::BTreeMap;
 

@@ -106,7 +106,7 @@ impl<'a> Candidates<'a> {
             rows: vote
                 .candidates
                 .iter()
-                .map(|one| Row::new(req, group, one))
+                .map(|candidate| Row::new(req, group, candidate))
                 .collect(),
             marking,
             blank_hint: req.t(match (marking, vote.formalities.runoff_of) {
@@ -121,7 +121,8 @@ impl<'a> Candidates<'a> {
 
 impl Row {
     fn new(req: &RequestContext, group: &Group, candidate: &Candidate) -> Self {
-        let (seat, statement) = (candidate.seat, candidate.statement.as_deref());
+        let seat = candidate.seat;
+        let statement = candidate.statement.as_deref();
         let nominator = candidate.nominated_by.filter(|_| statement.is_none());
         let nominated = nominator.map(|by| {
             say!(
@@ -158,7 +159,7 @@ impl<'a> Forms<'a> {
         own: SeatId,
     ) -> Self {
         let req = page.req;
-        let find = |seat| all.iter().find(|one| one.seat == seat);
+        let find = |seat| all.iter().find(|candidate| candidate.seat == seat);
         let staying = status::election(proposal)
             .map(|election| terms::staying(group, election, proposal.view.opened_at))
             .unwrap_or_default();
@@ -167,9 +168,9 @@ impl<'a> Forms<'a> {
                 && !staying.contains(&seat)
                 && !has_ended(req.services(), group, seat)
         };
-        let (mut stand, mut decline) =
-            (Form::new(req, "stand"), Form::new(req, "decline-candidacy"));
-        let heading = match find(own).map(|one| &one.statement) {
+        let mut stand = Form::new(req, "stand");
+        let mut decline = Form::new(req, "decline-candidacy");
+        let heading = match find(own).map(|candidate| &candidate.statement) {
             None => "want-to-stand",
             Some(None) => {
                 stand.relabel(req.t("accept-nomination"));
@@ -184,8 +185,8 @@ impl<'a> Forms<'a> {
         };
         let statement = stand.optional(|form| form.lines(STATEMENT, MAX_STATEMENT));
         let mut nominate = Form::new(req, "nominate-candidate");
-        let nominee = nominate.seat_in("nominee", group, |one| {
-            one.seat != own && can_stand(one.seat) && find(one.seat).is_none()
+        let nominee = nominate.seat_in("nominee", group, |member| {
+            member.seat != own && can_stand(member.seat) && find(member.seat).is_none()
         });
         let request = (stand.submitted(Some(Request::Stand(statement.unwrap_or_default()))))
             .or(decline.submitted(Some(Request::Decline)))
@@ -197,7 +198,7 @@ impl<'a> Forms<'a> {
         page.check(&nominate);
         Self {
             heading: req.t(heading),
-            is_nominee: find(own).is_some_and(|one| one.statement.is_none()),
+            is_nominee: find(own).is_some_and(|candidate| candidate.statement.is_none()),
             can_stand: can_stand(own) || find(own).is_some(),
             stand,
             decline: find(own).map(|_| decline),
@@ -208,15 +209,13 @@ impl<'a> Forms<'a> {
 
 /// Explains that a form was sent after the notice period, and echoes the statement so that it isn't lost.
 fn report_late_form(page: &mut Page<'_>, proposal: &Proposal) {
-    let (req, forms) = (
-        page.req,
-        [
-            "stand",
-            "decline-candidacy",
-            "nominate-candidate",
-            "demand-secrecy",
-        ],
-    );
+    let req = page.req;
+    let forms = [
+        "stand",
+        "decline-candidacy",
+        "nominate-candidate",
+        "demand-secrecy",
+    ];
     if !proposal.is_in_notice() && forms.contains(&req.form_value("form")) {
         page.refusal(&Refusal::conflict("notice-ended"));
         page.notice(Notice::Unsent(Text::quote(req.form_value(STATEMENT))));

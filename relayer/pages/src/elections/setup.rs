@@ -1,4 +1,4 @@
-//! What a group needs before it can hold an election, and the next step towards each.
+//! Lists the requirements for holding an election, and the next step towards each.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::{Filling, Role};

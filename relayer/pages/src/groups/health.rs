@@ -38,7 +38,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "health");
     let at_risk = group
         .unfinished()
-        .filter(|one| is_near_deadlock(one, req.now()));
+        .filter(|proposal| is_near_deadlock(proposal, req.now()));
     let mut payees = Facts::default();
     let screen = Screen {
         req,
@@ -62,15 +62,18 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 fn months(page: &mut Page<'_>, group: &Group) -> Table {
-    let (req, words) = (page.req, &page.req.words);
+    let req = page.req;
+    let words = &page.req.words;
     let receipts = group
         .decided_since(0)
         .rev()
-        .filter_map(|one| one.receipt.as_ref());
-    let (times, outcomes): (Vec<u64>, Vec<Outcome>) =
-        receipts.map(|one| (one.decided_at, one.outcome)).unzip();
+        .filter_map(|proposal| proposal.receipt.as_ref());
+    let (times, outcomes): (Vec<u64>, Vec<Outcome>) = receipts
+        .map(|receipt| (receipt.decided_at, receipt.outcome))
+        .unzip();
     // Months depend on the reader's time zone. A binary search finds each boundary without formatting every date.
-    let (mut months, mut start) = (Vec::new(), 0);
+    let mut months = Vec::new();
+    let mut start = 0;
     while let Some(latest) = times.get(start) {
         let month = words.month(*latest);
         let end = start + 1 + times[start + 1..].partition_point(|at| words.month(*at) == month);
@@ -92,8 +95,8 @@ fn months(page: &mut Page<'_>, group: &Group) -> Table {
             [
                 req.month(&month),
                 Text::of(all.len()),
-                rate(|one| **one != Outcome::NoQuorum),
-                rate(|one| matches!(one, Outcome::Rejected | Outcome::Blocked)),
+                rate(|outcome| **outcome != Outcome::NoQuorum),
+                rate(|outcome| matches!(outcome, Outcome::Rejected | Outcome::Blocked)),
             ]
         },
     )
@@ -110,7 +113,7 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
         .charter
         .procedures
         .iter()
-        .filter_map(|one| Some((one, one.round()?)));
+        .filter_map(|procedure| Some((procedure, procedure.round()?)));
     page.table(
         "fewest",
         ["procedure", "members", "fewest-quorum", "fewest-pass"],
@@ -132,11 +135,12 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
 
 /// Shows how long each of the group's results took to reach the joint group.
 fn delays(page: &mut Page<'_>, group: &Group) -> Table {
-    let (req, words) = (page.req, &page.req.words);
+    let req = page.req;
+    let words = &page.req.words;
     let carried = group
         .rolled_up()
         .rev()
-        .filter_map(|one| Some((one, one.view.roll_up.as_ref()?.at)));
+        .filter_map(|proposal| Some((proposal, proposal.view.roll_up.as_ref()?.at)));
     page.table(
         "delays",
         ["proposal", "when", "delay"],
@@ -283,7 +287,9 @@ fn most_votes(req: &RequestContext, group: &Group) -> Option<(SeatId, u128, u128
 
 /// Shows who has the largest share of the weight, roles, stakes and payments.
 fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Table {
-    let (req, words, state) = (page.req, &page.req.words, &group.state);
+    let req = page.req;
+    let words = &page.req.words;
+    let state = &group.state;
     let of_seats = |what: String, parts: Vec<(SeatId, u128)>| {
         largest(parts).map(|(seat, part, all)| (what, req.member_cell(group, seat), part, all))
     };
@@ -317,14 +323,17 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
             say!(words, "stakes-in", denom = words.denomination(denom)),
             stakes.collect(),
         ));
-        let paid = group.history.movements.iter().filter(|one| {
+        let paid = group.history.movements.iter().filter(|movement| {
             // A payment from an allowance has no proposal.
-            one.coin.denom == *denom && (one.proposal.is_some() || one.cause == "coins_paid")
+            movement.coin.denom == *denom
+                && (movement.proposal.is_some() || movement.cause == "coins_paid")
         });
-        let paid =
-            largest(paid.filter_map(|one| {
-                Some((&one.other, Uint128::try_from(one.coin.amount).ok()?.u128()))
-            }));
+        let paid = largest(paid.filter_map(|movement| {
+            Some((
+                &movement.other,
+                Uint128::try_from(movement.coin.amount).ok()?.u128(),
+            ))
+        }));
         rows.push(paid.map(|(to, part, all)| {
             let what = say!(words, "payments-in", denom = words.denomination(denom));
             payees.0.push((what.clone(), Text::code(to)));
@@ -353,7 +362,8 @@ fn share(words: &Words, part: u128, whole: u128) -> Text {
 
 /// Sums the parts by key. Returns the key with the largest sum, that sum, and the total.
 fn largest<K: Ord>(parts: impl IntoIterator<Item = (K, u128)>) -> Option<(K, u128, u128)> {
-    let (mut sums, mut all) = (BTreeMap::<K, u128>::new(), 0_u128);
+    let mut sums = BTreeMap::<K, u128>::new();
+    let mut all = 0_u128;
     for (whose, part) in parts {
         sums.entry(whose)
             .and_modify(|sum| *sum = sum.saturating_add(part))

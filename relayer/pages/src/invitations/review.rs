@@ -27,7 +27,7 @@ pub(super) struct Review {
     title: String,
     /// A label and a number of rows.
     counts: Vec<(String, usize)>,
-    /// What the reader skipped or assumed, and the rows that need no answer but deserve a look.
+    /// The parser's omissions and assumptions, and the rows that need no answer but deserve a look.
     notes: Vec<String>,
     /// A heading and its names.
     sections: Vec<(String, String)>,

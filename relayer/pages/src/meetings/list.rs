@@ -24,7 +24,7 @@ const MAX_SHARED: usize = 20;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Scope {
     All,
-    /// Those of a team with its oversight groups.
+    /// The meetings of a team with its oversight groups.
     Shared,
 }
 

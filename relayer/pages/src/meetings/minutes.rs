@@ -112,7 +112,7 @@ fn room_item(
     };
     let item = &decision.item;
     let mut lines = Vec::new();
-    // Whoever put an election on the agenda hasn't proposed its candidates.
+    // The member who put an election on the agenda hasn't proposed its candidates.
     if !item.question.is_election() {
         let name = req.member_name(group, item.proposer);
         lines.push(say!(words, "minutes-proposer", name = name));

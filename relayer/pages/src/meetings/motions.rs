@@ -1,4 +1,4 @@
-//! What a motion adds to the screens for proposals: its meeting, its amendments, and the forms for both.
+//! A motion's additions to the screens for proposals: its meeting, its amendments, and the forms for both.
 
 use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;

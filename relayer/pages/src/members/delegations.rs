@@ -20,7 +20,8 @@ struct Screen<'a> {
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
+    let group = req.group()?;
+    let words = &req.words;
     let mut page = Page::named(req, "delegations");
     page.warn_if_frozen(group);
     let mut given: Vec<_> = group
@@ -28,12 +29,12 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         .about
         .delegations
         .iter()
-        .filter(|one| one.until > req.now())
+        .filter(|delegation| delegation.until > req.now())
         .collect();
-    given.sort_by_key(|one| one.to);
+    given.sort_by_key(|delegation| delegation.to);
     let own = req
         .seat_in(group)
-        .filter(|own| given.iter().any(|one| one.seat == own.seat));
+        .filter(|own| given.iter().any(|delegation| delegation.seat == own.seat));
     let actions = Buttons::new(
         [req.action_link(group, "delegate", &[])]
             .into_iter()
@@ -43,19 +44,19 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let (shown, _) = page.paginate("delegations", given.clone());
     let arrows: Vec<_> = shown
         .iter()
-        .map(|one| (name(one.seat).text, name(one.to).text))
+        .map(|delegation| (name(delegation.seat).text, name(delegation.to).text))
         .collect();
     let graph = (!arrows.is_empty()).then(|| Figure::arrows(req.t("delegations-graph"), &arrows));
     let table = page.table(
         "delegations",
         ["member", "delegate", "procedure", "until"],
         given,
-        |one| {
+        |delegation| {
             [
-                name(one.seat),
-                name(one.to),
-                scope(words, &one.procedures).into(),
-                req.when(one.until),
+                name(delegation.seat),
+                name(delegation.to),
+                scope(words, &delegation.procedures).into(),
+                req.when(delegation.until),
             ]
         },
     );
@@ -83,14 +84,17 @@ pub(crate) fn cap_in_words(req: &RequestContext, group: &Group) -> Option<String
 
 /// Returns an error if the visitor would exceed the cap by delegating to `to`. Renewing a delegation doesn't add one.
 pub(crate) fn cap_error(req: &RequestContext, group: &Group, to: SeatId) -> Option<String> {
-    let (limit, own) = (cap(group)?, req.seat_in(group)?.seat);
+    let limit = cap(group)?;
+    let own = req.seat_in(group)?.seat;
     if limit == 0 {
         return cap_in_words(req, group);
     }
     let given = group.state.about.delegations.iter();
     let others = given
-        .filter(|one| one.to == to && one.seat != own && one.until > req.now())
-        .filter_map(|one| group.state.seats.get(one.seat))
+        .filter(|delegation| {
+            delegation.to == to && delegation.seat != own && delegation.until > req.now()
+        })
+        .filter_map(|delegation| group.state.seats.get(delegation.seat))
         .filter(|seat| seat.left_at.is_none() && seat.standing.is_core());
     let name = req.member_name(group, to);
     (others.count() >= limit as usize)

@@ -1,4 +1,4 @@
-//! What a member holds in a group.
+//! Lists a member's holdings in a group.
 
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::{Claimant, SeatView};

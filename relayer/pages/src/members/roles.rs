@@ -48,7 +48,8 @@ struct Person {
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, mut page) = (req.group()?, Page::named(req, "roles"));
+    let group = req.group()?;
+    let mut page = Page::named(req, "roles");
     page.warn_if_frozen(group);
     export(&mut page, group);
     let roles = group.state.about.roles.iter();
@@ -66,22 +67,24 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
 }
 
 fn export(page: &mut Page<'_>, group: &Group) {
-    let (req, words, roles) = (page.req, &page.req.words, &group.state.about.roles);
+    let req = page.req;
+    let words = &page.req.words;
+    let roles = &group.state.about.roles;
     let mut open: Vec<_> = roles.iter().filter(|role| role.vacancies > 0).collect();
-    open.sort_by_key(|one| &one.role.commitment);
+    open.sort_by_key(|view| &view.role.commitment);
     let columns = ["commitment", "role", "vacancies", "next"];
-    page.export("vacancies", columns, open, |one| {
-        let next = one.next.map(|seat| req.seat_link(group, seat));
+    page.export("vacancies", columns, open, |view| {
+        let next = view.next.map(|seat| req.seat_link(group, seat));
         [
-            words.foreign(&one.role.commitment).into(),
-            words.foreign(&one.role.name).into(),
-            Text::of(one.vacancies),
+            words.foreign(&view.role.commitment).into(),
+            words.foreign(&view.role.name).into(),
+            Text::of(view.vacancies),
             next.unwrap_or_default(),
         ]
     });
-    let holders = roles.iter().flat_map(|one| {
-        let holders = one.holders.iter();
-        holders.map(move |holder| (&one.role.name, holder))
+    let holders = roles.iter().flat_map(|view| {
+        let holders = view.holders.iter();
+        holders.map(move |holder| (&view.role.name, holder))
     });
     let columns = ["role", "member", "since", "until"];
     page.export("holders", columns, holders, |(role, holder)| {
@@ -96,7 +99,8 @@ fn export(page: &mut Page<'_>, group: &Group) {
 
 impl Role {
     fn new(req: &RequestContext, group: &Group, view: &RoleView) -> Self {
-        let (words, role) = (&req.words, &view.role);
+        let words = &req.words;
+        let role = &view.role;
         let holders = view.holders.iter().map(|holder| {
             let seat = holder.seat.to_string();
             let recall = req.offer(group, "release", &[("role", &role.name), ("seat", &seat)]);
@@ -111,8 +115,12 @@ impl Role {
             .map(|seat| Person::new(req, group, *seat, Some("col-apprentice")));
         let next = turns::successor(group, view, req.now())
             .map(|seat| Person::new(req, group, seat, Some("col-next")));
-        let nominees = (view.nominations.iter()).map(|one| nominee(req, group, &role.name, one));
-        let left = view.allowance.as_ref().map(|it| words.money(&it.left));
+        let nominees =
+            (view.nominations.iter()).map(|nomination| nominee(req, group, &role.name, nomination));
+        let left = view
+            .allowance
+            .as_ref()
+            .map(|allowance| words.money(&allowance.left));
         let notes = [
             Some(words.preset_label(&role.commitment)).filter(|text| !text.is_empty()),
             left.map(|amount| say!(words, "roles-left", amount = amount)),
@@ -175,9 +183,10 @@ impl Person {
     }
 }
 
-fn nominee(req: &RequestContext, group: &Group, role: &str, one: &NominationView) -> Person {
-    let (words, name) = (&req.words, |seat| req.person(group, seat).1.label);
-    let kind = if req.now() < one.until {
+fn nominee(req: &RequestContext, group: &Group, role: &str, nomination: &NominationView) -> Person {
+    let words = &req.words;
+    let name = |seat| req.person(group, seat).1.label;
+    let kind = if req.now() < nomination.until {
         "object-nomination"
     } else {
         "acclaim"
@@ -185,22 +194,26 @@ fn nominee(req: &RequestContext, group: &Group, role: &str, one: &NominationView
     let action = req.action_link(
         group,
         kind,
-        &[("role", role), ("seat", &one.seat.to_string())],
+        &[("role", role), ("seat", &nomination.seat.to_string())],
     );
-    let objection = one.objection.as_ref().map(|it| {
-        Text::quote(&it.reason).noted(say!(words, "roles-objection", name = name(it.seat)))
+    let objection = nomination.objection.as_ref().map(|objection| {
+        Text::quote(&objection.reason).noted(say!(
+            words,
+            "roles-objection",
+            name = name(objection.seat)
+        ))
     });
-    let time = req.instant(one.until).text;
+    let time = req.instant(nomination.until).text;
     Person {
         detail: say!(
             words,
             "roles-nominated-by",
-            name = name(one.by),
+            name = name(nomination.by),
             time = time
         ),
         action: Some(action).filter(|link| objection.is_none() && !link.text.is_empty()),
         objection,
-        ..Person::new(req, group, one.seat, Some("roles-nominated"))
+        ..Person::new(req, group, nomination.seat, Some("roles-nominated"))
     }
 }
 

@@ -84,14 +84,13 @@ pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> 
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
+    let group = req.group()?;
+    let words = &req.words;
     let seat = group.state.seats.get(req.id()?);
     let seat = seat.ok_or_else(|| Refusal::missing("no-such-path"))?;
     let list = require_reader(req.services(), group).ok();
-    let (name, keys) = (
-        req.name_with_delegate(group, seat.seat),
-        group.state.seats.keys(seat.seat),
-    );
+    let name = req.name_with_delegate(group, seat.seat);
+    let keys = group.state.seats.keys(seat.seat);
     let mut page = Page::new(req, name.clone());
     let is_own = req.seat_in(group).is_some_and(|own| own.seat == seat.seat);
     let holdings = holdings(req, group, seat);
@@ -251,16 +250,17 @@ fn wallet_changes(
             .keys(seat.seat)
             .into_iter()
             .flat_map(|keys| &keys.pending);
-        let offer = changes
-            .find(|one| matches!(one, PendingChange::Offer { wallet: new, .. } if new == wallet));
+        let offer = changes.find(
+            |change| matches!(change, PendingChange::Offer { wallet: new, .. } if new == wallet),
+        );
         Pending {
             warnings: vec![req.t("wallet-is-offered")],
             actions: Buttons::new(finish.into_iter().chain(cancel)),
-            help: offer.map(|one| {
+            help: offer.map(|change| {
                 say!(
                     words,
                     "wallet-offer-ends",
-                    at = words.moment(one.until(), req.now())
+                    at = words.moment(change.until(), req.now())
                 )
             }),
             key: None,
@@ -268,7 +268,8 @@ fn wallet_changes(
         .about(wallet)
     });
     let dropped = seat.dropping.iter().map(|dropping| {
-        let (key, at) = (dropping.wallet.key(), req.until(dropping.from));
+        let key = dropping.wallet.key();
+        let at = req.until(dropping.from);
         Pending::new(
             say!(words, "wallet-is-dropped", at = at),
             Some(req.action_link(group, "keep-wallet", &[("wallet", key)])),
@@ -289,17 +290,16 @@ fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: boo
                 return Some(Pending::new(words.pending_change(change), None));
             }
             PendingChange::Plan { plan, from } => {
-                let (at, plan) = (
-                    words.moment(*from, req.now()),
-                    new_plan(req, group, &keys.plan, plan),
-                );
+                let at = words.moment(*from, req.now());
+                let plan = new_plan(req, group, &keys.plan, plan);
                 (
                     say!(words, "recovery-plan-from", at = at, plan = plan),
                     "keep-recovery-plan",
                 )
             }
             PendingChange::PayOut { address, from } => {
-                let (to, at) = (words.foreign(address), words.full_moment(*from));
+                let to = words.foreign(address);
+                let at = words.full_moment(*from);
                 (
                     say!(words, "pending-pay-out", to = to, at = at),
                     "keep-pay-out",
@@ -311,7 +311,8 @@ fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: boo
             is_own.then(|| req.action_link(group, stop, &[])),
         ))
     });
-    let recoveries = (keys.recovery.iter()).map(|one| recovery(req, group, keys, one, is_own));
+    let recoveries =
+        (keys.recovery.iter()).map(|announced| recovery(req, group, keys, announced, is_own));
     recoveries
         .chain(approvals(req, group, keys, is_own))
         .chain(changes)
@@ -337,11 +338,15 @@ fn new_plan(req: &RequestContext, group: &Group, old: &RecoveryPlan, new: &Recov
 /// Says who has approved each new key, and how many approvals it needs.
 fn approvals(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
     let mut by_key = BTreeMap::new();
-    for one in keys.approvals.iter().filter(|one| one.until > req.now()) {
+    for approval in keys
+        .approvals
+        .iter()
+        .filter(|approval| approval.until > req.now())
+    {
         let (_, names) = by_key
-            .entry(one.wallet.key())
-            .or_insert((&one.wallet, Vec::new()));
-        names.push(req.member_name(group, one.seat));
+            .entry(approval.wallet.key())
+            .or_insert((&approval.wallet, Vec::new()));
+        names.push(req.member_name(group, approval.seat));
     }
     let all = by_key.into_values().map(|(wallet, names)| {
         let who = say!(
@@ -406,8 +411,11 @@ fn recovery(
 
 /// Returns one page of the member's votes, newest first.
 fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCard>, Pager) {
-    let (req, words, proposals) = (page.req, &page.req.words, group.proposals().rev());
-    let ballots = proposals.filter_map(|one| Some((one, group.ballot(one, seat.seat)?)));
+    let req = page.req;
+    let words = &page.req.words;
+    let proposals = group.proposals().rev();
+    let ballots =
+        proposals.filter_map(|proposal| Some((proposal, group.ballot(proposal, seat.seat)?)));
     let ballots: Vec<_> = ballots.take(page.rows_needed("ballots")).collect();
     let columns = ["proposal", "vote", "reason"];
     page.export("ballots", columns, &ballots, |(proposal, ballot)| {
@@ -421,13 +429,13 @@ fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCa
     });
     let (shown, pager) = page.paginate_lazily("ballots", ballots);
     let cards = shown.into_iter().map(|(proposal, ballot)| {
-        let (view, reason) = (
-            &proposal.view,
-            Some(&ballot.reason).filter(|it| !it.is_empty()),
-        );
+        let view = &proposal.view;
+        let reason = Some(&ballot.reason).filter(|reason| !reason.is_empty());
         let details = [words.day(ballot.at, req.now())].into_iter();
         ProposalCard {
-            details: details.chain(reason.map(|it| words.quoted(it))).collect(),
+            details: details
+                .chain(reason.map(|reason| words.quoted(reason)))
+                .collect(),
             chip: Some(Chip::new(
                 req.vote_label(&ballot.cast, view.ballot_options),
                 Tone::Neutral,

@@ -45,31 +45,37 @@ struct Entry {
 
 impl<'a> Ledger<'a> {
     pub(crate) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
-        let (req, words, history) = (page.req, &page.req.words, &group.history);
+        let req = page.req;
+        let words = &page.req.words;
+        let history = &group.history;
         page.has_verify_fold = true;
         export(page, group);
         export_votes(page, group);
         let sought = Query::new(req.query_param("search"));
         // A search may read the whole history, so names are looked up once, and amounts are formatted only for digits.
-        let (mut parties, has_digit) = (
-            HashMap::new(),
-            req.query_param("search").contains(char::is_numeric),
-        );
+        let mut parties = HashMap::new();
+        let has_digit = req.query_param("search").contains(char::is_numeric);
         let has = |text: &str| sought.matches(&[text]);
         let mut matches = |line: &Line<'_>| {
-            let one = line.movement.as_ref();
-            let is_party = || has(&party(req, group, &one.other).1) || has(&one.other);
-            let proposal = one.proposal.and_then(|id| group.proposal(id));
+            let movement = line.movement.as_ref();
+            let is_party = || has(&party(req, group, &movement.other).1) || has(&movement.other);
+            let proposal = movement.proposal.and_then(|id| group.proposal(id));
             [&line.party, &line.description]
                 .into_iter()
                 .flatten()
                 .any(|text| has(text))
-                || *parties.entry(one.other.clone()).or_insert_with(is_party)
-                || proposal.map_or_else(|| has(&cause(req, one).text), |it| has(&it.view.title))
-                || has_digit && (has(&words.coin(&one.coin)) || has(&words.money(&one.coin)))
+                || *parties
+                    .entry(movement.other.clone())
+                    .or_insert_with(is_party)
+                || proposal.map_or_else(
+                    || has(&cause(req, movement).text),
+                    |proposal| has(&proposal.view.title),
+                )
+                || has_digit
+                    && (has(&words.coin(&movement.coin)) || has(&words.money(&movement.coin)))
         };
         let found = books::latest_lines(req.services(), group)
-            .filter(|one| sought.is_empty() || matches(one));
+            .filter(|line| sought.is_empty() || matches(line));
         let (shown, pager) = page.paginate_lazily("movements", found);
         let warnings = [
             (history.missing_to).map(|height| say!(words, "history-missing", height = height)),
@@ -86,7 +92,7 @@ impl<'a> Ledger<'a> {
             is_searchable,
             entries: shown
                 .iter()
-                .map(|one| Entry::new(req, group, one))
+                .map(|line| Entry::new(req, group, line))
                 .collect(),
             pager,
             empty: EmptyState {
@@ -104,35 +110,37 @@ impl<'a> Ledger<'a> {
 
 impl Entry {
     fn new(req: &RequestContext, group: &Group, line: &Line<'_>) -> Self {
-        let (words, one) = (&req.words, line.movement.as_ref());
+        let words = &req.words;
+        let movement = line.movement.as_ref();
         let (avatar, name) = match &line.party {
-            Some(name) => match req.chain.group(&one.other) {
+            Some(name) => match req.chain.group(&movement.other) {
                 Some(other) => (Avatar::group(other.name()), name.clone()),
                 None => (Avatar::person(name), name.clone()),
             },
-            None => party(req, group, &one.other),
+            None => party(req, group, &movement.other),
         };
-        let reason = match one.proposal.and_then(|id| group.proposal(id)) {
-            Some(it) if line.path.is_none() => Text::link(
-                req.proposal_title(group, it),
-                paths::proposal(group.address(), it.view.proposal),
+        let reason = match movement.proposal.and_then(|id| group.proposal(id)) {
+            Some(proposal) if line.path.is_none() => Text::link(
+                req.proposal_title(group, proposal),
+                paths::proposal(group.address(), proposal.view.proposal),
             ),
             _ => description(req, line),
         };
-        let sign = if one.is_incoming { '+' } else { '−' };
-        let balance = (one.balance).map(|amount| words.money(&Coin::new(amount, &one.coin.denom)));
+        let sign = if movement.is_incoming { '+' } else { '−' };
+        let balance =
+            (movement.balance).map(|amount| words.money(&Coin::new(amount, &movement.coin.denom)));
         let proof = [
-            Some(words.foreign(&one.other)).filter(|address| !address.is_empty()),
-            Some(say!(words, "block", height = one.height)),
-            one.tx.as_ref().map(ToString::to_string),
+            Some(words.foreign(&movement.other)).filter(|address| !address.is_empty()),
+            Some(say!(words, "block", height = movement.height)),
+            movement.tx.as_ref().map(ToString::to_string),
         ];
         Self {
             avatar,
             name,
             reason,
-            day: words.day(one.at, req.now()),
-            is_incoming: one.is_incoming,
-            amount: format!("{sign}{}", words.money(&one.coin)),
+            day: words.day(movement.at, req.now()),
+            is_incoming: movement.is_incoming,
+            amount: format!("{sign}{}", words.money(&movement.coin)),
             balance: balance.map(|amount| say!(words, "money-balance-after", amount = amount)),
             proof: proof.into_iter().flatten().collect::<Vec<_>>().join(" · "),
         }
@@ -141,10 +149,8 @@ impl Entry {
 
 /// Names the owner of an address, as far as the group or the site knows it.
 pub(crate) fn party(req: &RequestContext, group: &Group, address: &str) -> (Avatar, String) {
-    let (link, is_group) = (
-        req.address_link(group, address),
-        req.model.group(address).is_some(),
-    );
+    let link = req.address_link(group, address);
+    let is_group = req.model.group(address).is_some();
     if let Some(seat) = group.state.seats.last_of(address).filter(|_| !is_group) {
         let (avatar, link) = req.person(group, seat.seat);
         return (avatar, link.label);
@@ -168,9 +174,13 @@ fn description(req: &RequestContext, line: &Line<'_>) -> Text {
     written.unwrap_or_else(|| cause(req, &line.movement))
 }
 
-fn cause(req: &RequestContext, one: &Movement) -> Text {
-    let is_known = req.words.knows(&format!("cause-{}", one.cause));
-    let cause = if is_known { &one.cause } else { "transfer" };
+fn cause(req: &RequestContext, movement: &Movement) -> Text {
+    let is_known = req.words.knows(&format!("cause-{}", movement.cause));
+    let cause = if is_known {
+        &movement.cause
+    } else {
+        "transfer"
+    };
     req.words.term("cause", cause).into()
 }
 
@@ -179,27 +189,29 @@ fn export(page: &mut Page<'_>, group: &Group) {
     let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
     let lines = books::latest_lines(req.services(), group);
     page.export("movements", columns, lines, |line| {
-        let one = line.movement.as_ref();
-        let proposal = one.proposal.and_then(|id| group.proposal(id));
+        let movement = line.movement.as_ref();
+        let proposal = movement.proposal.and_then(|id| group.proposal(id));
         let amount = |is_it: bool| {
             if is_it {
-                req.amount(&one.coin)
+                req.amount(&movement.coin)
             } else {
                 Text::default()
             }
         };
-        let balance = (one.balance).map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)));
+        let balance =
+            (movement.balance).map(|amount| req.amount(&Coin::new(amount, &movement.coin.denom)));
         [
-            req.instant(one.at),
-            (line.party.clone()).map_or_else(|| req.address_link(group, &one.other), Text::from),
+            req.instant(movement.at),
+            (line.party.clone())
+                .map_or_else(|| req.address_link(group, &movement.other), Text::from),
             proposal.filter(|_| line.path.is_none()).map_or_else(
                 || description(req, &line),
-                |it| req.proposal_link(group, it),
+                |proposal| req.proposal_link(group, proposal),
             ),
-            amount(one.is_incoming),
-            amount(!one.is_incoming),
+            amount(movement.is_incoming),
+            amount(!movement.is_incoming),
             balance.unwrap_or_default(),
-            req.words.denomination(&one.coin.denom).into(),
+            req.words.denomination(&movement.coin.denom).into(),
         ]
     });
 }
@@ -210,7 +222,7 @@ fn export_votes(page: &mut Page<'_>, group: &Group) {
     let req = page.req;
     if req.query_param("table") != TABLE {
         let mut movements = group.history.movements.iter().rev();
-        if movements.any(|one| !one.is_incoming) {
+        if movements.any(|movement| !movement.is_incoming) {
             page.offer_export(TABLE);
         }
         return;
@@ -231,13 +243,16 @@ fn export_votes(page: &mut Page<'_>, group: &Group) {
 
 /// Charts the balance over time. Returns `None` if the history has gaps, or the balance has never changed.
 pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<StepChart> {
-    let (words, history, now) = (&req.words, &group.history, req.now());
+    let words = &req.words;
+    let history = &group.history;
+    let now = req.now();
     let balances = req.services().ledgers().balances.get(group, balances);
     let BalanceHistory { levels, highest } = balances.get(denom)?;
     if history.missing_to.is_some() || levels.len() < 2 {
         return None;
     }
-    let (since, highest) = (levels.first()?.0, *highest);
+    let since = levels.first()?.0;
+    let highest = *highest;
     let money = |amount| words.money(&Coin::new(amount, denom));
     let is_one_day = words.day(since, now) == words.day(now, now);
     let time = |at| {

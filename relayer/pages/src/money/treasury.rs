@@ -25,7 +25,8 @@ type Due = (u64, Text, Coin);
 
 /// Offers each of the treasury's tables for download.
 pub(crate) async fn export(page: &mut Page<'_>, group: &Group) -> Result<(), Refusal> {
-    let (req, words) = (page.req, &page.req.words);
+    let req = page.req;
+    let words = &page.req.words;
     let columns = [
         "denomination",
         "balance",
@@ -58,8 +59,8 @@ pub(crate) async fn export(page: &mut Page<'_>, group: &Group) -> Result<(), Ref
     // The figures take several queries, so they are read only for the download.
     if req.query_param("table") == "liquidity" {
         let liquidity = read_liquidity(req, group).await?;
-        page.export("liquidity", LIQUIDITY, &liquidity, |one| {
-            liquidity_row(req, group, one)
+        page.export("liquidity", LIQUIDITY, &liquidity, |row| {
+            liquidity_row(req, group, row)
         });
     } else if !group.state.treasury.sums.is_empty() {
         page.offer_export("liquidity");
@@ -80,8 +81,9 @@ pub(crate) fn sums(group: &Group) -> Vec<TreasurySum> {
     let latest = group
         .history
         .latest_movements()
-        .filter(|one| !listed.contains(one.coin.denom.as_str()));
-    let balances = latest.filter_map(|one| Some(Coin::new(one.balance?, &one.coin.denom)));
+        .filter(|movement| !listed.contains(movement.coin.denom.as_str()));
+    let balances =
+        latest.filter_map(|movement| Some(Coin::new(movement.balance?, &movement.coin.denom)));
     let balances = balances.filter(|balance| !balance.amount.is_zero());
     sums.extend(balances.take(MAX_TRANSFERRED).map(Treasury::transferred));
     sums
@@ -126,8 +128,8 @@ pub(crate) async fn read_liquidity<'g>(
 /// Returns a table of the money that is free, and the money that is committed.
 pub(crate) fn liquidity(page: &mut Page<'_>, group: &Group, rows: &[Liquidity<'_>]) -> Table {
     let req = page.req;
-    page.table("liquidity", LIQUIDITY, rows, |one| {
-        liquidity_row(req, group, one)
+    page.table("liquidity", LIQUIDITY, rows, |row| {
+        liquidity_row(req, group, row)
     })
 }
 
@@ -158,7 +160,8 @@ pub(crate) fn calendar(page: &mut Page<'_>, group: &Group) -> Table {
 }
 
 fn calendar_row(req: &RequestContext, (at, what, coin): Due) -> [Text; 5] {
-    let (month, denom) = (req.words.month(at), req.words.denomination(&coin.denom));
+    let month = req.words.month(at);
+    let denom = req.words.denomination(&coin.denom);
     [
         req.month(&month),
         req.when(at),
@@ -170,7 +173,8 @@ fn calendar_row(req: &RequestContext, (at, what, coin): Due) -> [Text; 5] {
 
 /// Returns the upcoming payments, earliest first.
 pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
-    let (words, treasury) = (&req.words, &group.state.treasury);
+    let words = &req.words;
+    let treasury = &group.state.treasury;
     let mut due: Vec<Due> = Vec::new();
     for cycle in treasury.cycles.iter().filter(|cycle| !cycle.ended) {
         due.push((
@@ -197,15 +201,15 @@ pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
             ));
         }
     }
-    for one in group.approved() {
+    for proposal in group.approved() {
         // A payment whose review hasn't begun has no date.
-        if one.until() != deadline(one) {
+        if proposal.until() != deadline(proposal) {
             continue;
         }
-        for ((denom, _), amount) in spending(&one.content.actions) {
+        for ((denom, _), amount) in spending(&proposal.content.actions) {
             due.push((
-                one.until().unwrap_or(req.now()),
-                req.proposal_link(group, one),
+                proposal.until().unwrap_or(req.now()),
+                req.proposal_link(group, proposal),
                 Coin::new(amount, denom),
             ));
         }
@@ -215,7 +219,9 @@ pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
 }
 
 fn export_stakes(page: &mut Page<'_>, group: &Group) {
-    let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
+    let req = page.req;
+    let words = &page.req.words;
+    let treasury = &group.state.treasury;
     page.export(
         "cycles",
         [
@@ -227,15 +233,15 @@ fn export_stakes(page: &mut Page<'_>, group: &Group) {
             "pools",
         ],
         treasury.cycles.iter().rev(),
-        |one| {
-            let denom = words.denomination(&one.pool.denom).into();
+        |round| {
+            let denom = words.denomination(&round.pool.denom).into();
             [
-                Text::of(one.cycle),
+                Text::of(round.cycle),
                 denom,
-                req.instant(one.opened_at),
-                req.when(one.ends_at),
-                req.amount(&one.pledges),
-                req.amount(&one.pool),
+                req.instant(round.opened_at),
+                req.when(round.ends_at),
+                req.amount(&round.pledges),
+                req.amount(&round.pool),
             ]
         },
     );
@@ -267,7 +273,9 @@ fn export_stakes(page: &mut Page<'_>, group: &Group) {
 }
 
 fn export_claims(page: &mut Page<'_>, group: &Group) {
-    let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
+    let req = page.req;
+    let words = &page.req.words;
+    let treasury = &group.state.treasury;
     page.export(
         "claims",
         ["member", "amount", "denomination", "address"],

@@ -25,7 +25,7 @@ struct Screen<'a> {
     settings: Option<Settings<'a>>,
 }
 
-/// What a signed-in member can set up.
+/// The subscriptions that a signed-in member can set up.
 struct Settings<'a> {
     /// The groups that the member's mail or calendar doesn't cover yet, each with a button to add it.
     later_groups: Vec<(Text, Form<'a>)>,

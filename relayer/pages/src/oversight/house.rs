@@ -85,20 +85,21 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let reviews_others = !group.state.about.reviewed.is_empty();
     let is_reviewed = !group.state.about.houses.is_empty();
     let mut notices: Vec<&Notice> = group.state.notices.iter().collect();
-    notices.sort_by_key(|one| {
-        if one.is_open() {
-            (false, one.view.ends.at)
+    // Open reviews come first, by their deadline. Past reviews follow, newest first.
+    notices.sort_by_key(|notice| {
+        if notice.is_open() {
+            (false, notice.view.ends.at)
         } else {
-            (true, u64::MAX - one.view.ends.at)
+            (true, u64::MAX - notice.view.ends.at)
         }
     });
     if reviews_others {
         export(&mut page, &notices);
     }
-    let (open, past): (Vec<_>, Vec<_>) = notices.into_iter().partition(|one| one.is_open());
+    let (open, past): (Vec<_>, Vec<_>) = notices.into_iter().partition(|notice| notice.is_open());
     let open: Vec<_> = open
         .into_iter()
-        .map(|one| OpenReview::new(req, group, one))
+        .map(|notice| OpenReview::new(req, group, notice))
         .collect();
     let (past, pager) = page.paginate("notices", past);
     let mut decisions = Vec::new();
@@ -122,7 +123,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         nothing_open: (open.is_empty() && (reviews_others || !is_reviewed))
             .then(|| empty("oversight-nothing-open")),
         open,
-        past: past.into_iter().map(|one| card(req, group, one)).collect(),
+        past: past
+            .into_iter()
+            .map(|notice| card(req, group, notice))
+            .collect(),
         pager,
         referred: is_reviewed.then(|| referred(&mut page, group)),
         nothing_referred: empty("none-referred"),
@@ -168,21 +172,19 @@ fn title(req: &RequestContext, notice: &Notice) -> Text {
 }
 
 fn export(page: &mut Page<'_>, notices: &[&Notice]) {
-    let (req, columns) = (
-        page.req,
-        ["proposal", "group", "status", "concerns", "until"],
-    );
-    page.export("notices", columns, notices, |one| {
+    let req = page.req;
+    let columns = ["proposal", "group", "status", "concerns", "until"];
+    page.export("notices", columns, notices, |notice| {
         let status = req
             .model
-            .under_review(one)
+            .under_review(notice)
             .map(|(group, proposal)| status::cell(req, group, proposal));
         [
-            title(req, one),
-            req.group_link(&one.view.group),
+            title(req, notice),
+            req.group_link(&notice.view.group),
             status.unwrap_or_default(),
-            Text::of(one.view.concerns),
-            req.when(one.view.ends.at),
+            Text::of(notice.view.concerns),
+            req.when(notice.view.ends.at),
         ]
     });
 }
@@ -204,7 +206,9 @@ pub(crate) fn open_cards(req: &RequestContext, house: &Group) -> Vec<ProposalCar
 }
 
 fn card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
-    let (words, view, found) = (&req.words, &notice.view, req.model.under_review(notice));
+    let words = &req.words;
+    let view = &notice.view;
+    let found = req.model.under_review(notice);
     let name = req.group_link(&view.group).text;
     ProposalCard {
         avatar: Some(Avatar::group(&name)),
@@ -228,33 +232,45 @@ fn card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
 /// Lists the group's decisions that an oversight group is reviewing.
 fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     let req = page.req;
-    let referred = group.unfinished().filter_map(|one| {
-        let current = one.view.stages.iter().rfind(|it| it.begun.is_some())?;
-        match (one.view.status, &current.stage) {
-            (Status::Referred { until }, LaterStage::Refer(refer)) => {
-                Some((one, &refer.house, status::deadline(one).map(|_| until)))
-            }
+    let referred = group.unfinished().filter_map(|proposal| {
+        let current = proposal
+            .view
+            .stages
+            .iter()
+            .rfind(|stage| stage.begun.is_some())?;
+        match (proposal.view.status, &current.stage) {
+            (Status::Referred { until }, LaterStage::Refer(refer)) => Some((
+                proposal,
+                &refer.house,
+                status::deadline(proposal).map(|_| until),
+            )),
             _ => None,
         }
     });
-    let (referred, columns) = (referred.collect::<Vec<_>>(), ["proposal", "house", "until"]);
-    page.export("referred", columns, &referred, |(one, house, until)| {
-        [
-            req.proposal_link(group, one),
-            req.group_link(house),
-            until.map(|at| req.when(at)).unwrap_or_default(),
-        ]
-    });
-    let cards = referred.into_iter().map(|(one, house, until)| {
+    let referred = referred.collect::<Vec<_>>();
+    let columns = ["proposal", "house", "until"];
+    page.export(
+        "referred",
+        columns,
+        &referred,
+        |(proposal, house, until)| {
+            [
+                req.proposal_link(group, proposal),
+                req.group_link(house),
+                until.map(|at| req.when(at)).unwrap_or_default(),
+            ]
+        },
+    );
+    let cards = referred.into_iter().map(|(proposal, house, until)| {
         let name = req.group_link(house).text;
         let avatar = Some(Avatar::group(&name));
         let time = until.map(|at| req.instant(at).text);
         let end = time.map(|time| say!(req.words, "oversight-until", time = time));
-        let end = end.or_else(|| status::why_unsent(req, group, one));
+        let end = end.or_else(|| status::why_unsent(req, group, proposal));
         let details = [name].into_iter().chain(end).collect();
         ProposalCard {
             avatar,
-            ..cards::with_details(req, group, one, details)
+            ..cards::with_details(req, group, proposal, details)
         }
     });
     cards.collect()
@@ -281,11 +297,12 @@ impl<'a> OpenReview<'a> {
 
 impl Review {
     pub(crate) fn new(req: &RequestContext, house: &Group, notice: &Notice) -> Self {
-        let (words, view) = (&req.words, &notice.view);
+        let words = &req.words;
+        let view = &notice.view;
         let is_overdue = notice.is_open() && view.ends.at <= req.now();
         let mirror = view.mirror.and_then(|id| house.proposal(id));
-        let mirror =
-            mirror.map(|it| cards::with_details(req, house, it, vec![req.t("col-ratification")]));
+        let mirror = mirror
+            .map(|mirror| cards::with_details(req, house, mirror, vec![req.t("col-ratification")]));
         let vetoes = house.vetoes(&view.group, view.proposal).filter_map(|veto| {
             let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
                 return None;
@@ -310,10 +327,8 @@ impl Review {
         ];
         let mut actions = Vec::new();
         if notice.is_open() && view.mode == ReviewMode::Optimistic && req.seat_in(house).is_some() {
-            let (key, title) = (
-                notice_key(notice),
-                say!(words, "veto-title", proposal = view.proposal),
-            );
+            let key = notice_key(notice);
+            let title = say!(words, "veto-title", proposal = view.proposal);
             actions.push(req.action_link(house, "concern", &[("notice", &key)]));
             let mut earlier = house.vetoes(&view.group, view.proposal);
             if !earlier.any(Proposal::is_undecided) {
@@ -334,7 +349,7 @@ impl Review {
             notes: notes.into_iter().flatten().collect(),
             votes: mirror.into_iter().chain(vetoes).collect(),
             concerns: (notice.concerns.iter())
-                .map(|one| Concern::new(req, house, notice, one))
+                .map(|concern| Concern::new(req, house, notice, concern))
                 .collect(),
             actions,
         }

@@ -1,4 +1,4 @@
-//! What follows a vote: waiting periods, reviews, objections and amendments.
+//! Shows the steps after a vote: waiting periods, reviews, objections and amendments.
 
 use askama::Template;
 use folkmoot_api::action::Action;

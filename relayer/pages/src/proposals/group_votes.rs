@@ -1,4 +1,4 @@
-//! What became of each member group's vote on a joint proposal, for its history.
+//! Describes each member group's vote on a joint proposal, for the proposal's history.
 
 use folkmoot_api::msg::{AskState, AskView, Cast, Verdict};
 use folkmoot_journal::{Group, Proposal, Step};

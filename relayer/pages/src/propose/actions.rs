@@ -32,7 +32,7 @@ pub(super) const KINDS: &[Kind] = &[
     ("spend-several", |_, _| None),
     ("document", document::read),
     ("rescind", rescind),
-    ("appeal", |form, group| Some(Action::Rescind { proposal: proposal(form, group, |one| appeals::open_until(one).is_some())? })),
+    ("appeal", |form, group| Some(Action::Rescind { proposal: proposal(form, group, |decided| appeals::open_until(decided).is_some())? })),
 
     ("admit", admit),
     ("change", change),
@@ -102,14 +102,15 @@ pub(super) fn proposal(
     group: &Group,
     may_be: impl Fn(&Proposal) -> bool,
 ) -> Option<ProposalId> {
-    let (req, all) = (form.req, group.unfinished().filter(|one| may_be(one)));
+    let req = form.req;
+    let all = group.unfinished().filter(|candidate| may_be(candidate));
     form.choice(
         "proposal",
-        all.map(|one| {
+        all.map(|candidate| {
             (
-                one.view.proposal,
-                one.view.proposal.to_string(),
-                req.proposal_link(group, one).text,
+                candidate.view.proposal,
+                candidate.view.proposal.to_string(),
+                req.proposal_link(group, candidate).text,
             )
         }),
     )
@@ -120,20 +121,21 @@ pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, Prop
     let req = form.req;
     // A link that names a decision also fills in a title, which would be false for any other.
     let linked = req.query_param("notice");
-    let open = house.state.notices.iter().filter(|one| one.is_open());
-    let offered = open.filter(|one| linked.is_empty() || notice_key(one) == linked);
-    let options = offered.map(|one| {
-        let title = (req.model.group(&one.view.group))
-            .and_then(|group| Some(req.proposal_title(group, group.proposal(one.view.proposal)?)));
+    let open = house.state.notices.iter().filter(|review| review.is_open());
+    let offered = open.filter(|review| linked.is_empty() || notice_key(review) == linked);
+    let options = offered.map(|review| {
+        let title = (req.model.group(&review.view.group)).and_then(|group| {
+            Some(req.proposal_title(group, group.proposal(review.view.proposal)?))
+        });
         let label = format!(
             "{}: #{} {}",
-            req.group_link(&one.view.group).text,
-            one.view.proposal,
-            title.unwrap_or_else(|| req.words.foreign(&one.view.title))
+            req.group_link(&review.view.group).text,
+            review.view.proposal,
+            title.unwrap_or_else(|| req.words.foreign(&review.view.title))
         );
         (
-            (one.view.group.clone(), one.view.proposal),
-            notice_key(one),
+            (review.view.group.clone(), review.view.proposal),
+            notice_key(review),
             label,
         )
     });
@@ -141,7 +143,9 @@ pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, Prop
 }
 
 fn spend(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (to, coin, cycle) = (form.payee("to", group), form.coin(group), pool(form, group));
+    let to = form.payee("to", group);
+    let coin = form.coin(group);
+    let cycle = pool(form, group);
     Some(Action::Spend {
         to: to?,
         amount: vec![coin?],
@@ -150,7 +154,9 @@ fn spend(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn give(form: &mut Form<'_>, own: &Group) -> Option<Action> {
-    let (group, coin, cycle) = (form.other_group(own), form.coin(own), pool(form, own));
+    let group = form.other_group(own);
+    let coin = form.coin(own);
+    let cycle = pool(form, own);
     let chain = &form.req.chain;
     let is_remote = |address: &str| chain.group(address).and_then(Group::remote).is_some();
     if group.as_deref().is_some_and(is_remote) {
@@ -164,27 +170,28 @@ fn give(form: &mut Form<'_>, own: &Group) -> Option<Action> {
 }
 
 fn cancel_invitations(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (req, batches) = (form.req, group.batches().iter());
+    let req = form.req;
+    let batches = group.batches().iter();
     let options = batches
-        .filter(|one| group.is_open(one, req.now()))
-        .map(|one| {
-            let inviter = req.member_name(group, one.spec.inviter);
+        .filter(|batch| group.is_open(batch, req.now()))
+        .map(|batch| {
+            let inviter = req.member_name(group, batch.spec.inviter);
             let label = say!(
                 req.words,
                 "batch-label",
-                batch = one.batch,
-                count = one.spec.count,
+                batch = batch.batch,
+                count = batch.spec.count,
                 inviter = inviter
             );
-            (one.batch, one.batch.to_string(), label)
+            (batch.batch, batch.batch.to_string(), label)
         });
     let batch = form.choice("batch", options)?;
     Some(Action::CancelInvitations { batch })
 }
 
 fn rescind(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let is_pending = |one: &Proposal| {
-        can_rescind(group, one) || (one.receipt.is_some() && one.mirrors().is_none())
+    let is_pending = |proposal: &Proposal| {
+        can_rescind(group, proposal) || (proposal.receipt.is_some() && proposal.mirrors().is_none())
     };
     Some(Action::Rescind {
         proposal: proposal(form, group, is_pending)?,
@@ -212,7 +219,8 @@ fn standing(form: &mut Form<'_>) -> Option<Standing> {
 }
 
 fn admit(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (name, wallet) = (form.member_name(), form.wallet());
+    let name = form.member_name();
+    let wallet = form.wallet();
     if let Some(seat) = wallet
         .as_ref()
         .and_then(|wallet| group.state.seats.of(wallet.key()))
@@ -278,7 +286,7 @@ fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let chosen = seat.and_then(|seat| group.state.seats.get(seat));
     form.optional(|form| {
         let name = match chosen {
-            Some(one) if one.holder.is_group() => form.member_group_name(),
+            Some(seat) if seat.holder.is_group() => form.member_group_name(),
             _ => form.member_name(),
         };
         let standing = standing(form);
@@ -321,10 +329,8 @@ fn appoint(form: &mut Form<'_>, group: &Group, apprentice: bool) -> Option<Actio
 }
 
 fn release(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (seat, role) = (
-        form.seat(group, |_| true),
-        form.optional(|form| form.role(group)),
-    );
+    let seat = form.seat(group, |_| true);
+    let role = form.optional(|form| form.role(group));
     Some(Action::Release { seat: seat?, role })
 }
 
@@ -344,13 +350,15 @@ pub(super) fn withdraw_upstream(form: &mut Form<'_>, own: &Group) -> Option<Acti
             .map(|seat| Origin::Own { seat: seat.seat });
         above
             .unfinished()
-            .filter(move |one| one.is_undecided() && Some(&one.view.origin) == origin.as_ref())
-            .map(|one| {
-                let link = req.proposal_link(above, one);
+            .filter(move |proposal| {
+                proposal.is_undecided() && Some(&proposal.view.origin) == origin.as_ref()
+            })
+            .map(|proposal| {
+                let link = req.proposal_link(above, proposal);
                 (
                     Action::WithdrawUpstream {
                         group: above.address().to_owned(),
-                        proposal: one.view.proposal,
+                        proposal: proposal.view.proposal,
                     },
                     link.href,
                     link.text,
@@ -387,7 +395,8 @@ fn veto(form: &mut Form<'_>, house: &Group) -> Option<Action> {
 }
 
 fn answer(form: &mut Form<'_>, own: &Group) -> Option<Action> {
-    let (req, mut options) = (form.req, Vec::new());
+    let req = form.req;
+    let mut options = Vec::new();
     for house in own
         .state
         .about
@@ -399,12 +408,12 @@ fn answer(form: &mut Form<'_>, own: &Group) -> Option<Action> {
             .state
             .notices
             .iter()
-            .filter(|one| one.view.group == own.address())
+            .filter(|notice| notice.view.group == own.address())
         {
             for concern in notice
                 .concerns
                 .iter()
-                .filter(|one| one.answer.is_none() && !one.withdrawn)
+                .filter(|concern| concern.answer.is_none() && !concern.withdrawn)
             {
                 let label = format!(
                     "#{} · {}",
@@ -431,7 +440,8 @@ fn answer(form: &mut Form<'_>, own: &Group) -> Option<Action> {
 }
 
 fn call(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (words, contract) = (&form.req.words, form.payee("contract", group));
+    let words = &form.req.words;
+    let contract = form.payee("contract", group);
     let msg = form.field(
         "message",
         Control::Area,

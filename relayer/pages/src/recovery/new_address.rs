@@ -64,7 +64,7 @@ impl Intro {
     }
 }
 
-/// What is left to do in one group.
+/// The next step in one group.
 enum Step<'a> {
     Sign(Box<Form<'a>>),
     /// Nothing on this page. It has the key of a message that says why.

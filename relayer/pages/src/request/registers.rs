@@ -1,4 +1,4 @@
-//! What a request can read from the registers, and add to them.
+//! Reads and adds to the registers on behalf of a request.
 
 use folkmoot_journal::Group;
 use folkmoot_services::register::{Privacy, Profile, Resolver};

@@ -34,23 +34,20 @@ pub(crate) fn amended(
 
 /// A choice among the ready-made charters whose names match `may_be`.
 pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Option<Preset> {
-    let (words, made) = (
-        &form.req.words,
-        Preset::all().filter(|one| matches!(one, Preset::Made(made) if may_be(made.name))),
-    );
+    let words = &form.req.words;
+    let made =
+        Preset::all().filter(|preset| matches!(preset, Preset::Made(made) if may_be(made.name)));
     form.choice(
         "preset",
-        made.map(|one| (one, one.name(), words.term("preset", &one.name()))),
+        made.map(|preset| (preset, preset.name(), words.term("preset", &preset.name()))),
     )
 }
 
 /// Takes the decision rules from a preset. The group keeps its trusted accounts and code, houses, roles and sunset.
 pub(crate) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let has_groups = group.state.seats.held_by_groups().next().is_some();
-    let (about, preset) = (
-        &group.state.about,
-        preset(form, |name| has_groups || !JOINT_PRESETS.contains(&name))?,
-    );
+    let about = &group.state.about;
+    let preset = preset(form, |name| has_groups || !JOINT_PRESETS.contains(&name))?;
     let house = about
         .houses
         .iter()
@@ -88,42 +85,57 @@ pub(crate) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Acti
 /// Copies review stages, so that a house still reviews everything that it did under the old procedures. Escalation
 /// isn't copied, because it belongs to its round.
 fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
-    let is_named = |all: &[Procedure], kind: &ActionKind| {
-        all.iter()
-            .any(|one| matches!(&one.covers, Covers::Kinds(kinds) if kinds.contains(kind)))
-    };
     for before in old {
-        for review in before
-            .refers()
-            .filter(|one| one.mode != ReviewMode::Escalate)
-        {
-            let mut missing = action_kinds(before).to_vec();
-            missing.retain(|kind| !is_named(new, kind));
-            if !missing.is_empty() && new.iter().all(|one| one.covers != before.covers) {
-                let mut names = [before.name.clone()]
-                    .into_iter()
-                    .chain((1..=new.len()).map(|nth| format!("reviewed-{nth}")));
-                let own = Procedure {
-                    name: names.find(|name| new.iter().all(|one| one.name != *name))?,
-                    covers: match &before.covers {
-                        Covers::Kinds(_) => Covers::Kinds(missing),
-                        other => other.clone(),
-                    },
-                    ..new.last()?.clone()
-                };
-                new.insert(new.len() - 1, own);
-            }
-            let takes_over = |after: &Procedure| match (action_kinds(before), action_kinds(after)) {
-                ([], []) => true,
-                ([], now) => now.iter().any(|kind| !is_named(old, kind)),
-                (then, now) => now.iter().any(|kind| then.contains(kind)),
-            };
-            for after in new.iter_mut().filter(|one| takes_over(one)) {
-                add_stage(after, &Stage::Refer(review.clone()));
+        let reviews = before.refers();
+        for review in reviews.filter(|review| review.mode != ReviewMode::Escalate) {
+            cover_same_actions(before, new)?;
+            for after in new.iter_mut() {
+                if takes_over(old, before, after) {
+                    add_stage(after, &Stage::Refer(review.clone()));
+                }
             }
         }
     }
     Some(())
+}
+
+/// Adds a procedure for the actions of `before` that no new procedure names. It copies the last procedure, which covers
+/// everything else.
+fn cover_same_actions(before: &Procedure, new: &mut Vec<Procedure>) -> Option<()> {
+    let mut missing = action_kinds(before).to_vec();
+    missing.retain(|kind| !is_named(new, kind));
+    if missing.is_empty() || new.iter().any(|after| after.covers == before.covers) {
+        return Some(());
+    }
+    let is_free = |name: &String| new.iter().all(|after| after.name != *name);
+    let numbered = (1..=new.len()).map(|nth| format!("reviewed-{nth}"));
+    let mut names = std::iter::once(before.name.clone()).chain(numbered);
+    let added = Procedure {
+        name: names.find(is_free)?,
+        covers: match &before.covers {
+            Covers::Kinds(_) => Covers::Kinds(missing),
+            other => other.clone(),
+        },
+        ..new.last()?.clone()
+    };
+    new.insert(new.len() - 1, added);
+    Some(())
+}
+
+fn is_named(procedures: &[Procedure], kind: &ActionKind) -> bool {
+    procedures
+        .iter()
+        .any(|procedure| matches!(&procedure.covers, Covers::Kinds(kinds) if kinds.contains(kind)))
+}
+
+/// Whether `after` decides any action that `before` decided. A procedure without kinds decides the actions that no other
+/// one names.
+fn takes_over(old: &[Procedure], before: &Procedure, after: &Procedure) -> bool {
+    match (action_kinds(before), action_kinds(after)) {
+        ([], []) => true,
+        ([], now) => now.iter().any(|kind| !is_named(old, kind)),
+        (then, now) => now.iter().any(|kind| then.contains(kind)),
+    }
 }
 
 pub(crate) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Action> {

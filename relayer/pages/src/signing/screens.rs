@@ -42,7 +42,7 @@ pub(crate) struct Manual<'v> {
     pub(crate) form: Form<'v>,
 }
 
-/// What a signature would do, in a member's words.
+/// The effect of a signature, in a member's words.
 #[derive(Default)]
 pub(crate) struct Summary<'v> {
     pub(crate) heading: String,

@@ -12,7 +12,7 @@ use super::components::Bar;
 #[template(path = "components/meter.html")]
 pub(crate) struct Meter {
     pub(crate) label: String,
-    /// What the rule requires, if it is a single figure.
+    /// The rule's requirement, if it is a single figure.
     pub(crate) needs: String,
     pub(crate) bar: Bar,
 }

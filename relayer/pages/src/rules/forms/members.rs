@@ -33,7 +33,7 @@ const KINDS: [ActionKind; 6] = [
     ActionKind::Spend,
 ];
 
-/// What a new rule is for.
+/// The decisions that a new rule covers.
 #[derive(PartialEq)]
 enum Scope {
     Matter(Matter),

@@ -123,7 +123,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         Ok(Some(answer)) => return Ok(answer),
         Ok(None) => {}
         Err(refusal) if refusal.has_code(UNREADABLE_STATEMENT) => {
-            file_error = Some(refusal.detail.into())
+            file_error = Some(String::from(refusal.detail))
         }
         Err(refusal) => page.refusal(&refusal),
     }

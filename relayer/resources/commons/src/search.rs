@@ -119,9 +119,9 @@ impl Search {
         let Some(text) = &self.max_cost else {
             return Ok(None);
         };
-        let most = text
-            .parse::<Money>()
-            .map_err(|reason| Rule::Invalid.because(detail!("max-cost-unreadable", reason)))?;
+        let most = text.parse::<Money>().map_err(|refusal| {
+            Rule::Invalid.because(detail!("max-cost-unreadable", reason = refusal.detail))
+        })?;
         ensure!(most.cents >= 0, Invalid, "max-cost-negative", amount = most);
         Ok(Some(most))
     }

@@ -17,7 +17,7 @@ use self::index_keys::{IndexKey, index_keys};
 use crate::schedule::{Opening, OpeningHours};
 use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
-    Aggregate, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Status,
+    Aggregate, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Rule, Status,
 };
 
 /// All aggregates that a server knows, in the order in which it first saw them.

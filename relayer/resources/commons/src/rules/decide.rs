@@ -153,7 +153,6 @@ fn execute(
 ) -> Result<Decided, Refusal> {
     let Command {
         aggregate_id: id,
-        actor,
         fact,
         ..
     } = command;
@@ -181,22 +180,7 @@ fn execute(
         None => create(&mut ctx)?,
         Some(before) => apply(&mut ctx, before.body.clone())?,
     };
-    match fact.permission() {
-        Permission::Conclude => ensure!(
-            actor.member.is_none() && actor.cooperative == ctx.head.home,
-            Forbidden,
-            "home-server-only",
-            cooperative = ctx.name_of(ctx.head.home),
-            fact = fact.name()
-        ),
-        _ => ensure!(
-            actor.member.is_some()
-                || matches!(fact, Fact::DisputeRaised(_) | Fact::RolesAssigned(_)),
-            Forbidden,
-            "members-only",
-            fact = fact.name()
-        ),
-    }
+    check_actor(&ctx)?;
     let head = Head {
         version: ctx.head.version + 1,
         ..ctx.head
@@ -216,6 +200,28 @@ fn execute(
         event,
         aggregate: Aggregate { head, body },
     })
+}
+
+/// Only the home server concludes a dealing. A server can also raise a dispute or assign roles, and nothing else.
+fn check_actor(ctx: &Context<'_>) -> Result<(), Refusal> {
+    let Command { actor, fact, .. } = ctx.command;
+    match fact.permission() {
+        Permission::Conclude => ensure!(
+            actor.member.is_none() && actor.cooperative == ctx.head.home,
+            Forbidden,
+            "home-server-only",
+            cooperative = ctx.name_of(ctx.head.home),
+            fact = fact.name()
+        ),
+        _ => ensure!(
+            actor.member.is_some()
+                || matches!(fact, Fact::DisputeRaised(_) | Fact::RolesAssigned(_)),
+            Forbidden,
+            "members-only",
+            fact = fact.name()
+        ),
+    }
+    Ok(())
 }
 
 /// Checks that apply to every command, whatever its source.

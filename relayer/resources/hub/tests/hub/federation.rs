@@ -431,7 +431,9 @@ async fn a_signed_booking_cannot_be_held_back_until_it_costs_more() {
             .starts_with("the terms of Van have changed")
     );
     // An honest member's first attempt is rejected as stale, and the second uses the new price.
-    assert_eq!(cluster.book(0, van, 1).await.unwrap_err().rule, Rule::Stale);
+    let forwarded = cluster.book(0, van, 1).await.unwrap_err();
+    assert_eq!(forwarded.rule, Rule::Stale);
+    assert_eq!(forwarded.detail.key(), Some("terms-changed"));
     cluster.book(0, van, 1).await.unwrap();
     let late = sealed(2).await;
     cluster.world.advance(601).await;

@@ -2,7 +2,7 @@
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::{ExecuteMsg, Text};
-use folkmoot_detail::detail;
+use folkmoot_detail::{Detail, detail};
 use folkmoot_journal::Group;
 use jiff::civil::Date;
 use serde_json::json;
@@ -119,7 +119,9 @@ fn check(cx: Context<'_>, group: &Group, question: &Question) -> Result<(), Erro
     let proposal = question.spec();
     check_texts(&ExecuteMsg::Propose { proposal }).map_err(malformed)?;
     match &question.matter {
-        Matter::Actions(actions) => Bill::of(actions).map(drop).map_err(malformed),
+        Matter::Actions(actions) => Bill::of(actions)
+            .map(drop)
+            .map_err(|error| malformed(Detail::of_contract(&error))),
         Matter::Election { role, places } => {
             let found = group.state.about.charter.charter.role(role);
             let most = found.map_or(0, |role| role.places);

@@ -72,25 +72,7 @@ pub(super) async fn build<'v>(
             proofs.push((proof, holds));
         }
     }
-    let latest = events.iter().skip(events.len().saturating_sub(MAX_STEPS));
-    let steps = latest.map(|Logged { event, .. }| {
-        let mut what = step_name(req, event);
-        if let Fact::Corrected(correction) = &event.fact {
-            what = format!(
-                "{what} ({}): {}",
-                correction.version,
-                req.words.foreign(&correction.reason)
-            );
-        }
-        let actor = match (&event.fact, event.governance_approval.last()) {
-            (Fact::PaymentMade(_), Some(payers_decision)) => payers_decision.cooperative,
-            _ => event.initiator.cooperative,
-        };
-        let who = req.aggregate_link(actor).text;
-        let detail = format!("{who} · {}", req.time(event.timestamp).text);
-        (Progress::Done, what, detail)
-    });
-    let timeline = Timeline(steps.collect());
+    let timeline = timeline(req, &events);
     let photos = aggregate
         .resource()
         .map(|resource| resource.photos.join(" "));
@@ -123,6 +105,28 @@ pub(super) async fn build<'v>(
         verify.download = Some(req.nav_link("commons-trail", file));
     }
     Ok((timeline, verify))
+}
+
+fn timeline(req: &RequestContext, events: &[Logged]) -> Timeline {
+    let latest = events.iter().skip(events.len().saturating_sub(MAX_STEPS));
+    let steps = latest.map(|Logged { event, .. }| {
+        let mut what = step_name(req, event);
+        if let Fact::Corrected(correction) = &event.fact {
+            what = format!(
+                "{what} ({}): {}",
+                correction.version,
+                req.words.foreign(&correction.reason)
+            );
+        }
+        let actor = match (&event.fact, event.governance_approval.last()) {
+            (Fact::PaymentMade(_), Some(payers_decision)) => payers_decision.cooperative,
+            _ => event.initiator.cooperative,
+        };
+        let who = req.aggregate_link(actor).text;
+        let detail = format!("{who} · {}", req.time(event.timestamp).text);
+        (Progress::Done, what, detail)
+    });
+    Timeline(steps.collect())
 }
 
 fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) -> Table {

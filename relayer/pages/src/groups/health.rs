@@ -57,6 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             treasury::calendar(&mut page, group),
         ],
     };
+    page.has_verify_fold = !screen.payees.0.is_empty();
     page.screen(&screen);
     page.finish()
 }
@@ -329,15 +330,20 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
                 && (movement.proposal.is_some() || movement.cause == "coins_paid")
         });
         let paid = largest(paid.filter_map(|movement| {
-            Some((
-                &movement.other,
-                Uint128::try_from(movement.coin.amount).ok()?.u128(),
-            ))
+            let amount = Uint128::try_from(movement.coin.amount).ok()?.u128();
+            Some((Payee::at(req, group, &movement.other), amount))
         }));
-        rows.push(paid.map(|(to, part, all)| {
+        rows.push(paid.map(|(payee, part, all)| {
             let what = say!(words, "payments-in", denom = words.denomination(denom));
-            payees.0.push((what.clone(), Text::code(to)));
-            (what, payee(req, group, to), part, all)
+            let name = match payee {
+                Payee::InBooks(name) => name.into(),
+                Payee::Account(address) => {
+                    payees.0.push((what.clone(), Text::code(address)));
+                    let (_, name) = ledger::party(req, group, address);
+                    req.address_link(group, address).shown_as(name)
+                }
+            };
+            (what, name, part, all)
         }));
     }
     page.table(
@@ -348,12 +354,20 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
     )
 }
 
-fn payee(req: &RequestContext, group: &Group, address: &str) -> Text {
-    let name = match Payment::find(req.services(), group, address) {
-        Some(payment) => payment.payee.name(req.services(), group),
-        None => ledger::party(req, group, address).1,
-    };
-    req.address_link(group, address).shown_as(name)
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Payee<'a> {
+    /// Each payment from the books has an address of its own, so only the name tells whose payments belong together.
+    InBooks(String),
+    Account(&'a str),
+}
+
+impl<'a> Payee<'a> {
+    fn at(req: &RequestContext, group: &Group, address: &'a str) -> Self {
+        match Payment::find(req.services(), group, address) {
+            Some(payment) => Self::InBooks(payment.payee.name(req.services(), group)),
+            None => Self::Account(address),
+        }
+    }
 }
 
 fn share(words: &Words, part: u128, whole: u128) -> Text {

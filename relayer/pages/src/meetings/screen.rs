@@ -170,7 +170,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let screen = Screen {
         req,
         title: page.title.clone(),
-        state: state(req, &meeting),
+        state: state(req, &meeting, record.is_final(group)),
         when: time_and_place(req, &meeting),
         link: Text::uri(&meeting.link),
         remarks: remarks(req, group, &meeting),
@@ -247,11 +247,11 @@ fn links(
     links
 }
 
-fn state(req: &RequestContext, meeting: &Meeting) -> Option<Chip> {
+fn state(req: &RequestContext, meeting: &Meeting, is_signed: bool) -> Option<Chip> {
     let cx = req.services();
     let (key, tone) = if meeting.is_cancelled {
         ("meeting-is-cancelled", Tone::Bad)
-    } else if meeting.has_begun(cx) && !meeting.has_ended(cx) {
+    } else if meeting.has_begun(cx) && !meeting.has_ended(cx) && !is_signed {
         ("meeting-in-progress", Tone::Good)
     } else {
         return None;

@@ -1,8 +1,8 @@
 //! The promises in the terms of oversight, and the texts on a review's page.
 
-use super::DAY;
 use super::remote_steps::save_page;
 use super::venture::{Venture, at};
+use super::{DAY, between};
 
 #[tokio::test]
 async fn a_decision_that_waits_for_a_place_says_so_and_has_no_date() {
@@ -38,6 +38,9 @@ async fn a_decision_that_waits_for_a_place_says_so_and_has_no_date() {
         .await
         .shows(200, "Swimmers can stop it")
         .lacks(waiting);
+    let health = &team[0].open(&at(&site.hikers, "health")).await.html;
+    let largest = between(health, "Payments received in", "</tr>");
+    assert!(largest.contains(">100%<"), "{largest}");
 }
 
 #[tokio::test]

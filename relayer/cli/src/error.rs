@@ -128,6 +128,14 @@ pub enum CliError {
         /// The relayer's explanation.
         problem: String,
     },
+    /// A relayer's budget or balance doesn't cover a request, so it won't act on it later.
+    #[error("relayer {url} can't pay for it: {problem}")]
+    RelayerCannotPay {
+        /// The relayer's base URL.
+        url: String,
+        /// The relayer's explanation.
+        problem: String,
+    },
     /// Another part of the program failed.
     #[error("{what}")]
     Other {

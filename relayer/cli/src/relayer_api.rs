@@ -6,7 +6,7 @@ use folkmoot_api::msg::ProposalId;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{connection_failure, no_scheme, token_for};
 use folkmoot_protocol::intake::{
-    self, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
+    self, Code, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
 };
 use folkmoot_protocol::site_api::Route;
 use reqwest::StatusCode;
@@ -241,6 +241,11 @@ impl RelayerApi {
         let url = &self.url;
         if !status.is_success() {
             let problem = problem(body);
+            let Problem { code, .. } = serde_json::from_slice(body.as_bytes()).unwrap_or_default();
+            if code == Code::CannotPay {
+                let url = url.clone();
+                return Err(CliError::RelayerCannotPay { url, problem });
+            }
             return Err(if status.is_server_error() {
                 CliError::refused(format!(
                     "relayer {url} is unavailable ({status}): {problem}"
@@ -262,7 +267,10 @@ impl RelayerApi {
 
 /// Whether the relayer refused a request, as opposed to being down or giving an unreadable answer.
 pub fn is_refusal(error: &CliError) -> bool {
-    matches!(error, CliError::RelayerRefused { .. })
+    matches!(
+        error,
+        CliError::RelayerRefused { .. } | CliError::RelayerCannotPay { .. }
+    )
 }
 
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.

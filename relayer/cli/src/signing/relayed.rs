@@ -111,6 +111,7 @@ pub fn is_unavailable(error: &CliError) -> bool {
     matches!(
         error,
         CliError::Refused(_)
+            | CliError::RelayerCannotPay { .. }
             | CliError::RelayerRefused {
                 status: StatusCode::NOT_FOUND | StatusCode::TOO_MANY_REQUESTS,
                 ..

@@ -13,6 +13,19 @@ fn a_server_error_is_not_a_refusal() {
 }
 
 #[test]
+fn a_relayer_that_cannot_pay_has_refused_and_is_not_called_unavailable() {
+    let api = RelayerApi::at("http://127.0.0.1:1").unwrap();
+    let body = r#"{"type":"/problems/cannot-pay","detail":"the budget is spent"}"#;
+    let answer = api.read::<Submitted>(StatusCode::SERVICE_UNAVAILABLE, body);
+    let error = answer.unwrap_err();
+    assert!(is_refusal(&error));
+    assert_eq!(
+        error.to_string(),
+        "relayer http://127.0.0.1:1 can't pay for it: the budget is spent"
+    );
+}
+
+#[test]
 fn a_problem_response_keeps_its_message() {
     let document = r#"{"type":"about:blank","title":"Bad ballot","detail":"it has expired"}"#;
     assert_eq!(problem(document), "it has expired");

@@ -75,7 +75,6 @@ stakes-notice = { $count } members have paid in money that will count as their o
 need-confirm-stake = Confirm that a member's money has arrived
 need-decide-stake = A member's money needs a vote
 need-start-round = Start a funding round
-own-waiting = Paid in, and not counted yet
 own-committed = Committed until { $day }
 own-unspent = Comes back if nothing more is spent
 own-next-round = Committed to the next round

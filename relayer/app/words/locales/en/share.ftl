@@ -91,7 +91,6 @@ share-add-to-calendar = Add to calendar
 share-contact = Contact
 share-ask-for = Ask for
 share-where = Location
-share-details = Details
 share-history = History
 share-next-step = Next step
 share-pays = Pays { $amount }

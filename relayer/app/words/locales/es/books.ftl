@@ -75,7 +75,6 @@ stakes-notice = { $count } miembros han aportado dinero que contará como suyo e
 need-confirm-stake = Confirmar que ha llegado una aportación
 need-decide-stake = Una aportación necesita una votación
 need-start-round = Iniciar una ronda de financiación
-own-waiting = Aportado y aún sin contar
 own-committed = Comprometido hasta: { $day }
 own-unspent = Vuelve si no se gasta nada más
 own-next-round = Comprometido para la próxima ronda

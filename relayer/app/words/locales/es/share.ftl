@@ -91,7 +91,6 @@ share-add-to-calendar = Añadir al calendario
 share-contact = Contacto
 share-ask-for = Pregunta por
 share-where = Ubicación
-share-details = Detalles
 share-history = Historial
 share-next-step = Siguiente paso
 share-pays = Paga { $amount }

@@ -42,7 +42,7 @@ impl OwnCard {
     pub(super) fn new(req: &RequestContext, group: &Group, own: &OwnMoney) -> Self {
         let words = &req.words;
         let is_member = req.services().member_of(group).is_ok();
-        let mut rows = vec![(req.t("own-waiting"), own.waiting)];
+        let mut rows = vec![(req.t("funding-waiting"), own.waiting)];
         if let Some(share) = &own.in_round {
             let day = words.day(share.ends_at, req.now());
             rows.push((say!(words, "own-committed", day = day), share.committed));

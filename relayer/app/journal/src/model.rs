@@ -143,6 +143,15 @@ impl Group {
             .max_by_key(|(_, end)| *end)
     }
 
+    /// Whether a seat has held a role at any moment since a Unix time.
+    pub fn has_held_since(&self, role: &str, seat: SeatId, since: u64) -> bool {
+        let changes = &self.history.terms;
+        let end = terms::ends(changes, role).get(&seat).copied();
+        self.holders_of(role, since).contains(&seat)
+            || end.is_some_and(|end| end > since)
+            || terms::has_lost_since(changes, role, seat, since)
+    }
+
     /// Returns the current holders of a role, including those who stay until they have a successor.
     pub fn holders_of(&self, role: &str, now: u64) -> Vec<SeatId> {
         let roles = self.state.about.roles.iter();

@@ -15,7 +15,7 @@ use super::agenda::{Agenda, AgendaForms};
 use super::attendance::Attendance;
 use super::item_fields::fingerprint;
 use super::items::Items;
-use super::signers::{SignerFields, officer_at};
+use super::signers::SignerFields;
 use super::{changes, minutes, questions, wording};
 use crate::describe::authors::Names;
 use crate::describe::tasks::OpenTasks;
@@ -374,9 +374,7 @@ fn signer(
     };
     let role = office.as_str();
     let mut label = req.words.term("field", role);
-    let is_officer = group.holders_of(role, req.now()).contains(&member.seat)
-        || officer_at(group, role, meeting.at, req.now()) == Some(member.seat);
-    if member.is_direct() && !is_officer {
+    if member.is_direct() && !group.has_held_since(role, member.seat, meeting.at) {
         label = say!(req.words, "minutes-not-officer", office = label);
     }
     (names.avatar(member), names.full(member), label, chip)

@@ -119,7 +119,7 @@ impl<'a> SignerFields<'a> {
 }
 
 /// Returns the member who held a role when a meeting began, or else its current holder.
-pub(super) fn officer_at(group: &Group, role: &str, starts_at: u64, now: u64) -> Option<SeatId> {
+fn officer_at(group: &Group, role: &str, starts_at: u64, now: u64) -> Option<SeatId> {
     let roles = group.state.about.roles.iter();
     let current = group.holders_of(role, now);
     let incumbent = roles

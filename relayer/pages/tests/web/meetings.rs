@@ -270,6 +270,9 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
     }
     let (_, meeting) = eve.api_get(&format!("/api/v1{}", club.at(&page))).await;
     assert_eq!(meeting["minutes"]["is_final"], true);
+    eve.open(&club.at(&format!("{page}/letters?all=true")))
+        .await
+        .shows(200, "Add an auditor: Passed · done.");
 }
 
 /// Returns the one mail to Ada that has `subject`, without the line breaks that its encoding added.

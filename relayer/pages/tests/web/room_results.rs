@@ -79,6 +79,17 @@ async fn the_page_names_who_leaves_and_a_second_tab_opens_no_second_proposal() {
     );
     assert!(!summary.contains("class=\"action "), "{summary}");
     assert!(between(&cy.html, "Full terms", "</details>").contains("Give Ada Quill the role"));
+
+    for member in [&mut bo, &mut cy] {
+        coop.act(member, &results, "room-yes1", &[]).await;
+    }
+    coop.wait(8 * DAY).await;
+    let page = coop.at(&results);
+    cy.open(&page).await.shows(200, "This has taken effect");
+    cy.open(page.trim_end_matches("/results"))
+        .await
+        .shows(200, "Chair of the meeting")
+        .lacks("currently hold");
 }
 
 #[tokio::test]

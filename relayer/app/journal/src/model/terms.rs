@@ -81,3 +81,11 @@ pub(super) fn ends(changes: &[TermChange], role: &str) -> BTreeMap<SeatId, u64> 
     }
     ends
 }
+
+/// Whether a seat lost a role at or after a Unix time. [`ends`] has an earlier time if the seat had outstayed its term.
+pub(super) fn has_lost_since(changes: &[TermChange], role: &str, seat: SeatId, since: u64) -> bool {
+    changes.iter().any(|change| {
+        let is_later_end = matches!(change.kind, Kind::Ended { at } if at >= since);
+        change.role == role && change.seat == seat && is_later_end
+    })
+}

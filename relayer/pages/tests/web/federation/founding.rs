@@ -54,6 +54,7 @@ async fn a_row_with_an_office_keeps_its_vote_unless_the_founder_says_that_it_is_
     press(&mut fern, "next", &answers)
         .await
         .shows(422, "Bakery has an office");
+    assert_eq!(fern.main().matches("Bakery has an office").count(), 1);
     answers.push((bakery.as_str(), "coop"));
     press(&mut fern, "next", &answers)
         .await

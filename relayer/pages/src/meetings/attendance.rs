@@ -45,6 +45,11 @@ pub(super) struct Attendance<'a> {
 impl askama::filters::HtmlSafe for Attendance<'_> {}
 
 impl<'a> Attendance<'a> {
+    /// Whether the visitor can check in or take attendance, which opens shortly before the meeting.
+    pub(super) const fn is_open(&self) -> bool {
+        self.check_in.is_some() || self.roll.is_some()
+    }
+
     /// Handles the posted forms. Returns `None` while there is nothing to show or record, and once signed minutes have it all.
     pub(super) async fn handle(
         page: &mut Page<'a>,

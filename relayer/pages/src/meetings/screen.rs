@@ -49,8 +49,8 @@ struct Screen<'a> {
     /// Whether a meeting in the room has begun and has items. Everything else is then folded away.
     is_running: bool,
     is_final: bool,
-    /// On a narrow screen, the attendance then comes before the agenda.
-    is_attendance_first: bool,
+    /// Whether the meeting has begun, and its attendance still matters.
+    counts_attendance: bool,
     /// Leads to the results, and to the next sitting.
     links: Vec<Link>,
     motions: Option<Motions>,
@@ -65,6 +65,12 @@ struct Screen<'a> {
 }
 
 impl Screen<'_> {
+    /// On a narrow screen, the attendance then comes before the agenda.
+    fn is_attendance_first(&self) -> bool {
+        let is_open = self.attendance.as_ref().is_some_and(Attendance::is_open);
+        self.counts_attendance || (is_open && self.minutes.is_none())
+    }
+
     /// Whether the agenda is shown as the room's items, which can have fields for results.
     fn shows_items(&self) -> bool {
         self.is_in_room && !self.editing.items.is_empty()
@@ -184,7 +190,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         is_in_room: meeting.is_in_room(),
         is_running: meeting.is_in_room() && has_begun && !editing.items.is_empty(),
         is_final: record.is_final(group),
-        is_attendance_first: has_begun && (meeting.is_in_room() || !meeting.has_ended(cx)),
+        counts_attendance: has_begun && (meeting.is_in_room() || !meeting.has_ended(cx)),
         links: links(req, group, &record, next),
         motions: motions(req, group, &meeting, &record),
         tasks: Box::pin(OpenTasks::at_meeting(req, group, &meeting)).await?,

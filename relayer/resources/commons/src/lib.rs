@@ -8,7 +8,7 @@
 //! A [`Command`] asks for a [`Fact`] to be recorded. Each [`Aggregate`] is written by the server of one cooperative,
 //! its home. Other servers [`replay`] its events under the same rules. An aggregate that needs a vote has a [`Motion`]
 //! until there is a [`Proof`] for each cooperative that it binds. Names on the wire follow the Intercooperative Network
-//! (ICN). `docs/concepts/commons.md` shows the state machines.
+//! (ICN). `docs/integrating/commons-api.md` shows the state machines.
 //!
 //! The modules form layers. `model` has the data types, `state` stores and indexes them, and `rules` decides commands.
 

@@ -8,6 +8,7 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalView, QueryMsg, SeatId};
 use folkmoot_rules::{BallotOptions, Choice, Phase, Rule, Seconds, Status};
 
 use super::arena::{Arena, Side};
+use crate::bylaws::boards::applied;
 use crate::world::{GENESIS, Proposal};
 
 pub(super) fn formalities(proposal: &Proposal) -> Formalities {
@@ -278,9 +279,9 @@ pub(super) fn open_ballot(view: &ProposalView, is_for: bool) -> ExecuteMsg {
     }
 }
 
-/// A member has no vote on a proposal from before they joined, or on an agreement between others.
-/// Under a threshold rule, the bylaws can also recuse the member
-/// whom a proposal's only action is about.
+/// A member has no vote on a proposal from before they joined, on an agreement between others, or on the decision of an
+/// office that they don't hold. Under a threshold rule, the bylaws can also recuse the member whom a proposal's only
+/// action is about.
 fn may_be_left_out(proposal: &Proposal, view: &ProposalView, member: SeatId) -> bool {
     let is_subject = matches!(
         proposal.content().actions[..],
@@ -288,5 +289,11 @@ fn may_be_left_out(proposal: &Proposal, view: &ProposalView, member: SeatId) -> 
     );
     let is_between_others = !view.parties.is_empty() && !view.parties.contains(&member);
     let is_newcomer = proposal.group.seat(member).since >= view.opened_at.max(GENESIS + 1);
-    is_newcomer || is_between_others || is_subject && matches!(view.rule, Rule::Threshold(_))
+    let office = applied(proposal).and_then(|rule| rule.office);
+    let lacks_office =
+        office.is_some_and(|role| !proposal.group.holders(&role).contains(&member.0));
+    is_newcomer
+        || is_between_others
+        || lacks_office
+        || is_subject && matches!(view.rule, Rule::Threshold(_))
 }

@@ -290,8 +290,7 @@ fn may_be_left_out(proposal: &Proposal, view: &ProposalView, member: SeatId) -> 
     let is_between_others = !view.parties.is_empty() && !view.parties.contains(&member);
     let is_newcomer = proposal.group.seat(member).since >= view.opened_at.max(GENESIS + 1);
     let office = applied(proposal).and_then(|rule| rule.office);
-    let lacks_office =
-        office.is_some_and(|role| !proposal.group.holders(&role).contains(&member.0));
+    let lacks_office = office.is_some_and(|role| !proposal.group.holders(&role).contains(&member));
     is_newcomer
         || is_between_others
         || lacks_office

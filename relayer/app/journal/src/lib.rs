@@ -25,7 +25,6 @@ mod inbox;
 pub mod internal;
 mod model;
 mod notifications;
-mod payment_votes;
 mod reader;
 mod store;
 
@@ -60,7 +59,6 @@ pub use model::state::{About, Notice, Proposal, State, Treasury};
 pub use model::succession::{SeatHandover, Succession};
 pub use model::{Group, Model};
 pub use notifications::{News, NewsKind, reminder_time};
-pub use payment_votes::PaymentVotes;
 pub use store::location::Location;
 pub use store::sql::{SqlStore, schema};
 pub use store::{Row, Store, verify};

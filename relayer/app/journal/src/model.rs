@@ -45,7 +45,6 @@ use folkmoot_api::meetings::MeetingRules;
 use folkmoot_api::msg::{BallotView, ContentView, SeatView};
 use folkmoot_chain::TxHash;
 use folkmoot_rules::{Moment, ProposalId, SeatId};
-use folkmoot_words::Names;
 
 use self::content_hash::has_hash;
 pub use self::history::Group;
@@ -370,25 +369,18 @@ impl Model {
         };
         has_hash(version, title, hashed, hash).then_some((version, hashed))
     }
-}
 
-impl Names for Model {
-    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
+    pub fn seat_name(&self, group: &str, seat: SeatId) -> Option<&str> {
         Some(&self.group(group)?.state.seats.get(seat)?.name)
     }
 
-    fn of_address(&self, group: &str, address: &str) -> Option<&str> {
-        let seat = || {
-            Some(
-                self.group(group)?
-                    .state
-                    .seats
-                    .last_of(address)?
-                    .name
-                    .as_str(),
-            )
+    /// Returns the name of another group, or the name that `group` has for a wallet.
+    pub fn address_name(&self, group: &str, address: &str) -> Option<&str> {
+        let member_name = || {
+            let seat = self.group(group)?.state.seats.last_of(address)?;
+            Some(seat.name.as_str())
         };
-        let named = self.group(address).map(Group::name).or_else(seat);
-        named.or_else(|| self.group_known_as(address).map(Group::name))
+        let name = self.group(address).map(Group::name).or_else(member_name);
+        name.or_else(|| self.group_known_as(address).map(Group::name))
     }
 }

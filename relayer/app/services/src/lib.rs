@@ -39,7 +39,8 @@ pub use governance::{
     rules, updates, ventures,
 };
 pub use overview::{
-    archive, hosting, letters, link_health, notices, personal_data, storage, submission,
+    archive, hosting, letters, link_health, notices, payment_votes, personal_data, storage,
+    submission,
 };
 pub use signing::{deciding, handover, preflight, seal, terms, texts, turns};
 pub use sites::{link_vectors, remote, trust};

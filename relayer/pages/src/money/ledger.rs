@@ -4,8 +4,9 @@ use std::collections::HashMap;
 
 use askama::Template;
 use cosmwasm_std::Coin;
-use folkmoot_journal::{Group, Movement, PaymentVotes};
+use folkmoot_journal::{Group, Movement};
 use folkmoot_services::ledger_cache::BalanceHistory;
+use folkmoot_services::payment_votes::PaymentVotes;
 use folkmoot_words::say;
 
 use crate::books::{self, Line};

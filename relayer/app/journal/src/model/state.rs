@@ -245,7 +245,7 @@ impl Proposal {
         }
     }
 
-    pub(crate) fn has_version(&self, hash: &HexBinary) -> bool {
+    pub fn has_version(&self, hash: &HexBinary) -> bool {
         let mut earlier = self.versions.iter();
         self.view.content_hash == *hash || earlier.any(|version| version.content_hash == *hash)
     }

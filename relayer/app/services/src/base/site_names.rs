@@ -23,7 +23,7 @@ impl Names for SiteNames {
     }
 
     fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
-        self.model.of_seat(group, seat)
+        self.model.seat_name(group, seat)
     }
 
     fn distinct_name(&self, words: &Words, seat: SeatId) -> Option<String> {
@@ -34,6 +34,19 @@ impl Names for SiteNames {
 
     fn of_address(&self, group: &str, address: &str) -> Option<&str> {
         let name = self.chain.group(address).map(Group::name);
-        name.or_else(|| self.model.of_address(group, address))
+        name.or_else(|| self.model.address_name(group, address))
+    }
+}
+
+/// Names each member with their number, as in the messages that they sign.
+pub struct NumberedNames(pub Arc<Model>);
+
+impl Names for NumberedNames {
+    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
+        self.0.seat_name(group, seat)
+    }
+
+    fn of_address(&self, group: &str, address: &str) -> Option<&str> {
+        self.0.address_name(group, address)
     }
 }

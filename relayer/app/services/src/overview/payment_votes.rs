@@ -7,12 +7,9 @@ use std::collections::BTreeSet;
 
 use folkmoot_api::charter::{LaterStage, Refer};
 use folkmoot_api::msg::{BallotView, Cast};
+use folkmoot_journal::{Group, Model, Movement, Proposal};
 use folkmoot_rules::{HouseWord, ProposalId, ReviewFacts, SeatId, Signal, UpstreamBallot};
 use folkmoot_words::{Words, say, spreadsheet_time};
-
-use crate::model::history::Movement;
-use crate::model::state::Proposal;
-use crate::model::{Group, Model};
 
 /// A tally counts weights in millionths.
 const WEIGHT_UNIT: u128 = 1_000_000;

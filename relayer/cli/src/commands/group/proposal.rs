@@ -12,7 +12,7 @@ use folkmoot_rules::{SeatId, Signal, Status, UpstreamBallot, visible};
 use folkmoot_services::groups::state::Sources;
 use folkmoot_services::groups::types::JointResult;
 use folkmoot_services::off_chain::OffChain;
-use folkmoot_words::{Names, Words};
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use super::context::GroupContext;
@@ -193,7 +193,7 @@ impl ProposalReport {
             words.foreign(
                 self.around
                     .model
-                    .of_seat(&self.group, seat)
+                    .seat_name(&self.group, seat)
                     .unwrap_or_default(),
             )
         };

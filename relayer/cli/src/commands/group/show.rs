@@ -11,7 +11,6 @@ use folkmoot_chain::Client;
 use folkmoot_journal::Notice;
 use folkmoot_rules::Status;
 use folkmoot_services::groups::types::JointResult;
-use folkmoot_words::Names;
 use serde::Serialize;
 
 use super::context::GroupContext;
@@ -278,7 +277,7 @@ impl GroupReport {
         let names = absent
             .groups
             .iter()
-            .filter_map(|seat| model.of_seat(&self.group.address, *seat));
+            .filter_map(|seat| model.seat_name(&self.group.address, *seat));
         let awaited = words.absent_voters(absent, names.map(display::line).collect());
         Some(format!(
             "  {}\n  {}",

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_journal::{Follower, Group, Model, Movement, PaymentVotes, SqlStore};
+use folkmoot_journal::{Follower, Group, Model, Movement, SqlStore};
+use folkmoot_services::payment_votes::PaymentVotes;
 use folkmoot_words::{Words, spreadsheet_time};
 use serde::Serialize;
 use tempfile::TempDir;

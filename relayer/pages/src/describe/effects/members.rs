@@ -1,9 +1,12 @@
 //! The effects of actions that are about one member.
 
+use std::sync::Arc;
+
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::Standing;
 use folkmoot_rules::SeatId;
+use folkmoot_services::site_names::NumberedNames;
 use folkmoot_words::{Words, say};
 
 use super::Effect;
@@ -106,7 +109,7 @@ impl Effect<'_> {
         };
         // Members sign the member's number, so the exact sentence keeps it.
         let with_numbers = Words {
-            names: Some(req.model.clone()),
+            names: Some(Arc::new(NumberedNames(Arc::clone(&req.model)))),
             ..words.clone()
         };
         self.exact = Some(with_numbers.action_summary(action));

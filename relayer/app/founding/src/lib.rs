@@ -30,8 +30,8 @@ pub use self::error::FoundingError;
 /// How long a new group waits for most of its invited founding members.
 pub const FOUNDING_WAIT: Seconds = MEMBERS_WAIT;
 
-/// The plan for creating one group.
-#[derive(Debug, serde::Serialize, serde::Deserialize)]
+/// The plan for creating one group. A stored plan lacks the last three fields, which are chosen when it is carried out.
+#[derive(Debug, Clone, serde::Serialize, serde::Deserialize)]
 pub struct Founding {
     /// The group's name, charter and complete list of seats.
     pub group: InstantiateMsg,
@@ -43,6 +43,49 @@ pub struct Founding {
     pub salt: String,
     /// The founder's deposit to the treasury. It is sent in the final transaction, so it is paid only once.
     pub deposit: Vec<Coin>,
+    /// With this, one transaction creates the whole group, so there is nothing to resume.
+    #[serde(skip)]
+    pub awaits: Option<Awaited>,
+    /// The group's first bylaws. Their ballot box must exist.
+    #[serde(skip)]
+    pub bylaws: Option<Bylaws>,
+    /// The first officers, and the rules that the charter lacks.
+    #[serde(skip)]
+    pub set_up: Option<SetUp>,
+}
+
+/// The people or groups that a new group waits for before it starts.
+#[derive(Debug, Clone)]
+pub enum Awaited {
+    /// The invited founding members.
+    Members {
+        /// The group approves these when it is created.
+        invitations: BatchSpec,
+        /// The end of the wait, in Unix seconds.
+        wait_until: u64,
+    },
+    /// The member groups of a joint venture with books.
+    Partners {
+        /// Every partner must agree to these.
+        terms: BooksTerms,
+        /// The deadline for that, in Unix seconds.
+        agree_by: u64,
+    },
+}
+
+impl From<Awaited> for ExecuteMsg {
+    fn from(awaited: Awaited) -> Self {
+        match awaited {
+            Awaited::Members {
+                invitations,
+                wait_until,
+            } => Self::InviteFounders {
+                invitations,
+                wait_until,
+            },
+            Awaited::Partners { terms, agree_by } => Self::SetVentureTerms { terms, agree_by },
+        }
+    }
 }
 
 /// The contents of one transaction.
@@ -55,6 +98,20 @@ pub struct Batch {
 }
 
 impl Founding {
+    /// Plans a group with only its charter and its seats.
+    pub const fn new(group: InstantiateMsg, founder: String, code: CodeInfo, salt: String) -> Self {
+        Self {
+            group,
+            founder,
+            code,
+            salt,
+            deposit: Vec::new(),
+            awaits: None,
+            bylaws: None,
+            set_up: None,
+        }
+    }
+
     /// Describes the plan, except for the charter, with one sentence per line.
     pub fn in_words(&self, words: &Words) -> Vec<String> {
         let address = self.address().unwrap_or_default();
@@ -114,27 +171,14 @@ impl Founding {
     /// Returns the transactions that remain when `done` seats already exist. Pass `None` if the contract doesn't exist
     /// yet.
     pub fn batches(&self, done: Option<usize>) -> Result<Vec<Batch>, FoundingError> {
-        self.batches_with_bylaws(done, None)
-    }
-
-    /// Like [`Self::batches`], and sets the group's first bylaws in the last transaction. Their ballot box must exist.
-    pub fn batches_with_bylaws(
-        &self,
-        done: Option<usize>,
-        bylaws: Option<&Bylaws>,
-    ) -> Result<Vec<Batch>, FoundingError> {
-        self.batches_with_set_up(done, bylaws, None)
-    }
-
-    /// Like [`Self::batches_with_bylaws`], and sends `set_up` in the last transaction.
-    pub fn batches_with_set_up(
-        &self,
-        done: Option<usize>,
-        bylaws: Option<&Bylaws>,
-        set_up: Option<SetUp>,
-    ) -> Result<Vec<Batch>, FoundingError> {
-        let last_steps: Vec<_> = last_steps(bylaws, set_up).collect();
-        let mut batches = self.founding_batches(done, &last_steps)?;
+        let mut batches = if self.awaits.is_some() {
+            vec![Batch {
+                messages: self.in_one_transaction()?,
+                seats: self.group.seats.len(),
+            }]
+        } else {
+            self.founding_batches(done)?
+        };
         if let (Some(last), false) = (batches.last_mut(), self.deposit.is_empty()) {
             let coins = self.deposit.iter();
             let coins = coins
@@ -156,81 +200,40 @@ impl Founding {
         )?])
     }
 
-    /// Returns the messages of one transaction that creates the group and approves the invitations of its founding members.
-    /// The group waits for those members until `wait_until`, in Unix seconds.
-    pub fn with_invitations(
-        &self,
-        invitations: BatchSpec,
-        wait_until: u64,
-    ) -> Result<Vec<Any>, FoundingError> {
-        self.with_invitations_and_bylaws(invitations, wait_until, None)
+    /// Returns the messages that create the whole group in one transaction.
+    pub fn messages(&self) -> Result<Vec<Any>, FoundingError> {
+        if self.set_up.is_some() {
+            return self.in_one_transaction();
+        }
+        let batches = self.batches(None)?.into_iter();
+        Ok(batches.flat_map(|batch| batch.messages).collect())
     }
 
-    /// Like [`Self::with_invitations`], and sets the group's first bylaws. Their ballot box must exist.
-    pub fn with_invitations_and_bylaws(
-        &self,
-        invitations: BatchSpec,
-        wait_until: u64,
-        bylaws: Option<&Bylaws>,
-    ) -> Result<Vec<Any>, FoundingError> {
-        let invite = ExecuteMsg::InviteFounders {
-            invitations,
-            wait_until,
-        };
-        self.in_one_transaction(Some(invite), bylaws, None)
-    }
-
-    /// Returns the messages of one transaction that creates a group with its first officers and all of its rules.
-    /// `invitations` has the founding members' batch, and the time until which the group waits for them.
-    pub fn with_set_up(
-        &self,
-        invitations: Option<(BatchSpec, u64)>,
-        bylaws: Option<&Bylaws>,
-        set_up: SetUp,
-    ) -> Result<Vec<Any>, FoundingError> {
-        let invite = invitations.map(|(invitations, wait_until)| ExecuteMsg::InviteFounders {
-            invitations,
-            wait_until,
-        });
-        self.in_one_transaction(invite, bylaws, Some(set_up))
-    }
-
-    /// Returns the messages of one transaction that creates a joint venture with books. It starts once every member
-    /// group has agreed to the terms, which they must do before `agree_by`, in Unix seconds.
-    pub fn with_venture_terms(
-        &self,
-        terms: BooksTerms,
-        agree_by: u64,
-    ) -> Result<Vec<Any>, FoundingError> {
-        self.in_one_transaction(
-            Some(ExecuteMsg::SetVentureTerms { terms, agree_by }),
-            None,
-            None,
-        )
-    }
-
-    /// Creates the group, adds its seats, sends `first` and the settings, and completes the founding.
-    fn in_one_transaction(
-        &self,
-        first: Option<ExecuteMsg>,
-        bylaws: Option<&Bylaws>,
-        set_up: Option<SetUp>,
-    ) -> Result<Vec<Any>, FoundingError> {
+    /// Creates the group without seats, adds them, sends the settings, and completes the founding.
+    fn in_one_transaction(&self) -> Result<Vec<Any>, FoundingError> {
         let address = self.address()?;
         let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
         let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
-        let steps = seats.chain(first).chain(last_steps(bylaws, set_up));
+        let wait = self.awaits.clone().map(ExecuteMsg::from);
+        let steps = seats.chain(wait).chain(self.last_steps());
         let steps = steps.map(|step| self.execute_message(&address, &step));
         let create = self.instantiate(&address, Vec::new(), false);
         [create].into_iter().chain(steps).collect()
     }
 
-    fn founding_batches(
-        &self,
-        done: Option<usize>,
-        last_steps: &[ExecuteMsg],
-    ) -> Result<Vec<Batch>, FoundingError> {
+    fn last_steps(&self) -> Vec<ExecuteMsg> {
+        let bylaws = self.bylaws.clone().map(Box::new);
+        let steps = [
+            bylaws.map(ExecuteMsg::SetBylaws),
+            self.set_up.clone().map(ExecuteMsg::from),
+            Some(ExecuteMsg::Found {}),
+        ];
+        steps.into_iter().flatten().collect()
+    }
+
+    fn founding_batches(&self, done: Option<usize>) -> Result<Vec<Batch>, FoundingError> {
         let address = self.address()?;
+        let last_steps = self.last_steps();
         let all = &self.group.seats;
         let mut batches = Vec::new();
         let mut seats = done.unwrap_or(0);
@@ -258,7 +261,7 @@ impl Founding {
             }
             let last = seats == all.len();
             if last {
-                for step in last_steps {
+                for step in &last_steps {
                     messages.push(self.execute_message(&address, step)?);
                 }
             }
@@ -329,12 +332,6 @@ impl Founding {
         }
         Ok(seats.len())
     }
-}
-
-fn last_steps(bylaws: Option<&Bylaws>, set_up: Option<SetUp>) -> impl Iterator<Item = ExecuteMsg> {
-    let set = bylaws.map(|bylaws| ExecuteMsg::SetBylaws(Box::new(bylaws.clone())));
-    let settings = [set, set_up.map(ExecuteMsg::from)];
-    settings.into_iter().flatten().chain([ExecuteMsg::Found {}])
 }
 
 fn coin(amount: &str, denom: &str) -> ProtoCoin {

@@ -20,22 +20,18 @@ fn seat(number: usize) -> SeatSpec {
 }
 
 fn founding(seats: usize) -> Founding {
-    Founding {
-        group: InstantiateMsg {
-            name: "Swim Buddies".to_owned(),
-            charter: CharterSpec::simple(Rule::majority(), Seconds::days(7)),
-            seats: (1..=seats).map(seat).collect(),
-            founded: false,
-        },
-        founder: FOUNDER.to_owned(),
-        code: CodeInfo {
-            id: 1,
-            creator: FOUNDER.to_owned(),
-            checksum: Checksum([7; 32]),
-        },
-        deposit: vec![],
-        salt: String::new(),
-    }
+    let group = InstantiateMsg {
+        name: "Swim Buddies".to_owned(),
+        charter: CharterSpec::simple(Rule::majority(), Seconds::days(7)),
+        seats: (1..=seats).map(seat).collect(),
+        founded: false,
+    };
+    let code = CodeInfo {
+        id: 1,
+        creator: FOUNDER.to_owned(),
+        checksum: Checksum([7; 32]),
+    };
+    Founding::new(group, FOUNDER.to_owned(), code, String::new())
 }
 
 #[test]

@@ -188,7 +188,12 @@ impl<'a> Deployment<'a> {
             let reader = Reader::new(&self.session.client, self.address(group)?);
             set_up = wait::turn_off(&reader).await?;
         }
-        for batch in founding.batches_with_set_up(done, bylaws.as_ref(), set_up)? {
+        let complete = Founding {
+            bylaws,
+            set_up,
+            ..founding.clone()
+        };
+        for batch in complete.batches(done)? {
             let sent = self.session.send(batch.messages).await?;
             transactions.push(Transaction::from(&sent));
         }

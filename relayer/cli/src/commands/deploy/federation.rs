@@ -75,17 +75,15 @@ impl Federation {
         code: &CodeInfo,
         addresses: &Addresses,
     ) -> Result<Founding, CliError> {
+        let message = InstantiateMsg {
+            name: group.name.clone(),
+            charter: group.first_charter(),
+            seats: group.seats_at(addresses)?,
+            founded: false,
+        };
         Ok(Founding {
-            group: InstantiateMsg {
-                name: group.name.clone(),
-                charter: group.first_charter(),
-                seats: group.seats_at(addresses)?,
-                founded: false,
-            },
-            founder: founder.to_owned(),
-            code: code.clone(),
-            salt: self.salt.clone(),
             deposit: group.founding_deposit(),
+            ..Founding::new(message, founder.to_owned(), code.clone(), self.salt.clone())
         })
     }
 

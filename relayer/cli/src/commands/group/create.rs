@@ -7,7 +7,7 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec};
 use folkmoot_api::wallet::Holder;
-use folkmoot_founding::{Batch, FOUNDING_WAIT, Founding};
+use folkmoot_founding::{Awaited, Batch, FOUNDING_WAIT, Founding};
 use folkmoot_rules::{SeatId, check_line};
 use folkmoot_words::Words;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -172,13 +172,7 @@ async fn by_transaction(
         missing @ Code::Missing { .. } if session.dry_run => missing.info(),
         code => ensure_stored(&session, code).await?,
     };
-    let mut founding = Founding {
-        group,
-        founder: session.address.clone(),
-        code,
-        salt: args.salt,
-        deposit: vec![],
-    };
+    let mut founding = Founding::new(group, session.address.clone(), code, args.salt);
     register::prepare(
         &session,
         &mut founding,
@@ -253,7 +247,7 @@ fn read_founders(file: &Path, founding: &Founding) -> Result<(InvitationList, Se
 
 async fn found(
     session: &Session,
-    founding: Founding,
+    mut founding: Founding,
     with_bylaws: bool,
     founders: Option<&(InvitationList, SeatId)>,
 ) -> Result<Created, CliError> {
@@ -271,29 +265,22 @@ async fn found(
     } else {
         None
     };
-    let to_send = sendable(session, bylaws.as_ref()).await?;
-    let batches = match founders {
-        None => founding.batches_with_bylaws(done, to_send)?,
-        Some(_) if begun => {
+    founding.bylaws = sendable(session, bylaws.as_ref()).await?.cloned();
+    if let Some((list, inviter)) = founders {
+        if begun {
             return Err(CliError::refused(
                 "an earlier attempt began creating this group without invitations: leave out --invite to finish it",
             ));
         }
-        Some((list, inviter)) => {
-            if !session.dry_run {
-                list.save()?;
-            }
-            let (spec, until) = (
-                list.spec(*inviter),
-                FOUNDING_WAIT.after(reader.now().await?),
-            );
-            vec![Batch {
-                messages: founding.with_invitations_and_bylaws(spec, until, to_send)?,
-                seats: founding.group.seats.len(),
-            }]
+        if !session.dry_run {
+            list.save()?;
         }
-    };
-    let transactions = send(session, &founding, batches).await?;
+        founding.awaits = Some(Awaited::Members {
+            invitations: list.spec(*inviter),
+            wait_until: FOUNDING_WAIT.after(reader.now().await?),
+        });
+    }
+    let transactions = send(session, &founding, founding.batches(done)?).await?;
     register::wait_until_served(session, &address).await;
     let named = NameCache::groups_in(&reader, &founding.group.charter).await;
     let mut hints = vec![named.first_heir(founding.heir(), &founding.founder)];

@@ -2,11 +2,11 @@
 
 use folkmoot_api::books;
 use folkmoot_api::bylaws::Bylaws;
-use folkmoot_api::founding::SetUp;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_TITLE};
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_detail::{Detail, detail};
+use folkmoot_founding::{Awaited, FOUNDING_WAIT, Founding};
 use folkmoot_rules::SeatId;
 use folkmoot_words::Denomination;
 
@@ -165,8 +165,32 @@ impl NewGroup {
 }
 
 impl Sealed {
-    pub fn set_up(&self) -> Option<&SetUp> {
-        self.setup.as_ref().map(|setup| &setup.message)
+    /// Returns the complete plan for a group that is created at the Unix time `now`. Without a ballot box, it has no bylaws.
+    pub fn founding(&self, ballot_box: Option<String>, now: u64) -> Founding {
+        let set_up = self.setup.as_ref().map(|setup| setup.message.clone());
+        // A federation waits for its voters instead, so that groups can link to it at once.
+        let is_federation = set_up
+            .as_ref()
+            .is_some_and(|set_up| set_up.voters.is_some());
+        let wait_until = if is_federation {
+            now
+        } else {
+            FOUNDING_WAIT.after(now)
+        };
+        let awaits = self.invitations().map(|invitations| Awaited::Members {
+            invitations,
+            wait_until,
+        });
+        let bylaws = self.bylaws.clone().zip(ballot_box);
+        Founding {
+            awaits,
+            bylaws: bylaws.map(|(bylaws, ballot_box)| Bylaws {
+                ballot_box,
+                ..bylaws
+            }),
+            set_up,
+            ..self.planned.founding.clone()
+        }
     }
 
     /// Returns the batch of invitations that the group starts with. The founder is its inviter.

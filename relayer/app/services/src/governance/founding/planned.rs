@@ -132,11 +132,5 @@ pub(crate) fn sponsored(cx: Context<'_>, sponsor: Sponsor, mut group: Instantiat
     if group.charter.heir.is_none() {
         group.charter.heir = folkmoot_words::nobody(cx.prefix);
     }
-    Founding {
-        salt: String::new(),
-        group,
-        founder: sponsor.account,
-        code: sponsor.code,
-        deposit: Vec::new(),
-    }
+    Founding::new(group, sponsor.account, sponsor.code, String::new())
 }

@@ -6,7 +6,7 @@ use folkmoot_api::charter::Stage;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_founding::Founding;
+use folkmoot_founding::{Awaited, Founding};
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::Seconds;
 
@@ -136,7 +136,7 @@ pub(super) async fn ensure_venture<H: Host>(
     let members = members
         .collect::<Option<Vec<_>>>()
         .ok_or_else(Error::try_later)?;
-    let founding = founding(cx, host, &before, &members).await?;
+    let mut founding = founding(cx, host, &before, &members).await?;
     let address = address_of(&founding)?;
     // The address depends on the contract's code, so an upgrade since a remote partner's answer changes it.
     let mut links = (0..members.len()).filter_map(|number| before.link_with(number));
@@ -153,8 +153,11 @@ pub(super) async fn ensure_venture<H: Host>(
         store::save(cx.db, Some(&before), plan).await?;
     }
     store_profile(cx, plan, address).await?;
-    host.found_venture(&founding, books_terms(plan), plan.deadline)
-        .await
+    founding.awaits = books_terms(plan).map(|terms| Awaited::Partners {
+        terms,
+        agree_by: plan.deadline,
+    });
+    host.found(&founding).await
 }
 
 /// Call this before creating the venture, so that a private one is never shown as public. Its seats keep their

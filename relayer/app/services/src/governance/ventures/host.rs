@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_chain::Client;
 use folkmoot_founding::Founding;
 use folkmoot_journal::Model;
@@ -25,11 +24,9 @@ pub trait Host: Sync {
     fn lets_partners_found(&self) -> bool;
 
     /// Whether the partners of any venture can share resources here. A configured network allows only its own.
-    fn lets_ventures_share(&self) -> bool {
-        false
-    }
+    fn lets_ventures_share(&self) -> bool;
 
-    fn chain(&self) -> Option<&Client>;
+    fn chain(&self) -> &Client;
 
     /// Reports that a pairing has news, so that the site acts on it without waiting.
     fn wake_pairings(&self);
@@ -37,11 +34,6 @@ pub trait Host: Sync {
     /// Returns the account that creates groups, and the contract code that they run.
     async fn sponsor(&self) -> Result<Sponsor, Self::Error>;
 
-    /// Creates a venture unless it exists, and waits for a model that has it.
-    async fn found_venture(
-        &self,
-        founding: &Founding,
-        books: Option<BooksTerms>,
-        agree_by: u64,
-    ) -> Result<Arc<Model>, Self::Error>;
+    /// Creates a group unless it exists, and waits for a model that has it.
+    async fn found(&self, founding: &Founding) -> Result<Arc<Model>, Self::Error>;
 }

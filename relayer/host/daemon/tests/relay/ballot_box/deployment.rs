@@ -33,19 +33,18 @@ pub async fn create_group_with_bylaws(
 ) -> String {
     let account = world.address(&format!("{name}'s relayer"));
     charter.group_accounts.push(account);
-    let founding = Founding {
-        group: InstantiateMsg {
-            name: name.to_owned(),
-            charter,
-            seats,
-            founded: true,
-        },
-        founder: world.address("founder"),
-        code: world.client.code_info(1).await.unwrap().unwrap(),
-        salt: String::new(),
-        deposit: Vec::new(),
+    let group = InstantiateMsg {
+        name: name.to_owned(),
+        charter,
+        seats,
+        founded: true,
     };
-    for batch in founding.batches_with_bylaws(None, Some(bylaws)).unwrap() {
+    let code = world.client.code_info(1).await.unwrap().unwrap();
+    let founding = Founding {
+        bylaws: Some(bylaws.clone()),
+        ..Founding::new(group, world.address("founder"), code, String::new())
+    };
+    for batch in founding.batches(None).unwrap() {
         world.transact("founder", batch.messages).await;
     }
     founding.address().unwrap()

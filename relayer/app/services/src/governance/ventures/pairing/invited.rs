@@ -428,5 +428,5 @@ pub async fn prepare(cx: Context<'_>, host: &impl Host, pairing: &Pairing) -> Re
 
 async fn joint_books(host: &impl Host, link: &RemoteLink) -> Option<JointBooks> {
     let query = ProxyQuery::JointBooks {};
-    host.chain()?.smart(link.proxy(), &query).await.ok()
+    host.chain().smart(link.proxy(), &query).await.ok()
 }

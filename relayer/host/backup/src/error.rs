@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use folkmoot_chain::keystore::KeystoreError;
-use folkmoot_daemon::config::ConfigError;
+use folkmoot_home::ConfigError;
 
 /// Why a backup or a restore failed. No backup file and no restored file is left behind.
 #[derive(Debug, thiserror::Error)]

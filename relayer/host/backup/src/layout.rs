@@ -4,8 +4,7 @@ use std::path::{Path, PathBuf};
 
 use figment::Figment;
 use figment::providers::Env;
-use folkmoot_daemon::config::{ConfigError, ConfigFile, Home, PREFIX, Secret};
-use folkmoot_daemon::relay::postgres_marker;
+use folkmoot_home::{ConfigError, ConfigFile, Home, PREFIX, Secret, postgres_marker};
 use serde::Deserialize;
 
 use crate::manifest::{COMMONS, CONFIG, JOURNAL, KEYS, PAGES, RELAYER, SITE};

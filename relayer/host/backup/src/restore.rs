@@ -3,8 +3,7 @@
 use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-use folkmoot_daemon::config::Home;
-use folkmoot_daemon::relay::POSTGRES_MARKER_TEXT;
+use folkmoot_home::{Home, POSTGRES_MARKER_TEXT};
 use folkmoot_services::backups::AttachedFile;
 use folkmoot_services::restores::note_restore_code;
 use secrecy::{ExposeSecret, SecretString};

@@ -5,11 +5,8 @@
 
 mod check;
 mod commons;
-mod error;
 mod example;
 mod fees;
-mod file;
-mod home;
 mod layers;
 mod limits;
 mod links;
@@ -28,26 +25,24 @@ use figment::providers::{Format, Serialized, Toml};
 use folkmoot_chain::keystore::KeyName;
 use folkmoot_database::Source;
 use folkmoot_engine::{PeerAddresses, Settings};
+use folkmoot_home::{extract, invalid};
 use folkmoot_journal::Location;
 use folkmoot_pages::ChainEndpoints;
 use serde::Serialize;
 
 use crate::log::LogFormat;
-pub use commons::{Commons, Provider, Secret, Tls};
-pub use error::ConfigError;
+pub(crate) use commons::broker_address;
+pub use commons::{Commons, Provider, Tls};
 pub use example::{Known, example};
-pub use file::ConfigFile;
 pub use folkmoot_engine::links::{ALL_SITES, site_name};
 pub use folkmoot_engine::{Fees, GroupSize};
-pub use home::{HOME_VARIABLE, Home, HomeError};
+pub use folkmoot_home::{ConfigError, HOME_VARIABLE, Home, HomeError, PREFIX, Secret};
 use layers::{environment, with_file};
 pub use limits::{Limits, ProxyHeader};
 pub use links::Links;
 pub use site::Site;
 use unchecked::defaults;
-pub use unchecked::{
-    Absent, GROUP_SETTINGS, PREFIX, SETTINGS, Setting, UncheckedConfig, UncheckedGroup,
-};
+pub use unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedConfig, UncheckedGroup};
 
 /// The most groups that one relayer signs for. Each has a task and a key in memory.
 pub const MAX_GROUPS: usize = 1_000;
@@ -213,7 +208,7 @@ impl Config {
                     "the URL of the database that {} was moved to",
                     moved.display()
                 );
-                Err(error::invalid("postgres", "missing", &expected))
+                Err(invalid("postgres", "missing", &expected))
             }
             _ => Ok(Source::File(file)),
         }
@@ -318,6 +313,6 @@ impl Config {
 
     /// Public for the tests.
     pub fn of(figment: &Figment) -> Result<Self, ConfigError> {
-        file::extract(figment)?.check()
+        extract::<UncheckedConfig>(figment)?.check()
     }
 }

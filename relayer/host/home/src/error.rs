@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use thiserror::Error;
 
-use super::home::HomeError;
+use crate::folder::HomeError;
 
 /// Why the configuration can't be used.
 #[derive(Debug, Error)]
@@ -35,7 +35,8 @@ pub enum ConfigError {
     },
 }
 
-pub(super) fn invalid(
+/// Returns [`ConfigError::Value`].
+pub fn invalid(
     key: impl Into<String>,
     value: impl ToString,
     expected: impl Into<String>,

@@ -10,8 +10,10 @@ use folkmoot_input::read_file;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::error::ConfigError;
-use super::unchecked::{PREFIX, UncheckedConfig};
+use crate::error::ConfigError;
+
+/// The prefix of environment variables. The key follows in upper case, as in `FOLKMOOT_LISTEN`.
+pub const PREFIX: &str = "FOLKMOOT_";
 
 /// Settings that can name a file, whose name may really contain an invisible character.
 const PATHS: [&str; 8] = [
@@ -81,8 +83,11 @@ impl Provider for ConfigFile {
     }
 }
 
-/// Extracts the merged settings. Unknown keys are refused.
-pub(super) fn extract(figment: &Figment) -> Result<UncheckedConfig, ConfigError> {
+/// Extracts settings from several merged sources.
+///
+/// # Errors
+/// A setting doesn't fit the type. The error names its file and line, or its variable.
+pub fn extract<T: DeserializeOwned>(figment: &Figment) -> Result<T, ConfigError> {
     let settings = figment.extract::<serde_json::Map<String, Value>>();
     let mut settings = settings.map_err(|error| ConfigError::Shape(Box::new(error)))?;
     for key in DECIMALS {

@@ -44,8 +44,7 @@ impl Home {
         Self::among(named, |variable| std::env::var_os(variable))
     }
 
-    /// Public for the tests.
-    pub fn among(
+    fn among(
         named: Option<&Path>,
         variable: impl Fn(&str) -> Option<OsString>,
     ) -> Result<Self, HomeError> {
@@ -118,4 +117,29 @@ fn is_ours(path: &Path) -> bool {
     let mut secrets =
         entries.filter(|entry| entry.path().extension().is_some_and(|end| end == SECRET));
     path.is_file() || secrets.next().is_some()
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_explicit_home_overrides_xdg_data_home_which_overrides_the_default() {
+        let with = |named: Option<&str>, variables: &[(&str, &str)]| {
+            let found = Home::among(named.map(Path::new), |name| {
+                let variable = variables.iter().find(|(known, _)| *known == name);
+                variable.map(|(_, value)| OsString::from(value))
+            });
+            found.map(|home| home.folder().display().to_string())
+        };
+        let both = [("XDG_DATA_HOME", "/data"), ("HOME", "/home/joe")];
+        assert_eq!(with(Some("/srv/f"), &both).unwrap(), "/srv/f");
+        assert_eq!(with(None, &both).unwrap(), "/data/folkmoot");
+        let relative = [("XDG_DATA_HOME", "data"), ("HOME", "/home/joe")];
+        assert_eq!(
+            with(None, &relative).unwrap(),
+            "/home/joe/.local/share/folkmoot"
+        );
+        assert_eq!(with(None, &[]), Err(HomeError::Unknown));
+    }
 }

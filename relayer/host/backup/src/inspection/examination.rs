@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_daemon::config::ConfigFile;
+use folkmoot_home::ConfigFile;
 use serde::Deserialize;
 
 use super::databases::{self, Depth, Failure};

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use folkmoot_backup::{Backup, BackupError, Encryption, Layout, RestoreOptions, Restored};
 use folkmoot_chain::keystore::{KeyKind, Keystore};
-use folkmoot_daemon::config::Home;
+use folkmoot_home::Home;
 use folkmoot_hub::Location;
 use rusqlite::Connection;
 use tempfile::TempDir;

@@ -7,11 +7,11 @@ use std::time::Duration;
 
 use folkmoot_chain::is_denom;
 use folkmoot_engine::PeerAddresses;
+use folkmoot_home::{ConfigError, Secret, invalid};
 use folkmoot_pages::ChainEndpoints;
 use folkmoot_plan::Key;
 
-use super::commons::{Commons, Secret, Tls};
-use super::error::{ConfigError, invalid};
+use super::commons::{Commons, Tls};
 use super::fees::check_fees;
 use super::limits::Limits;
 use super::links::Links;

@@ -1,15 +1,14 @@
 //! The settings for the commons, PostgreSQL and TLS.
 
-use std::fmt;
 use std::net::SocketAddr;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use folkmoot_chain::keystore::KeyName;
 use folkmoot_gateway::topics::Address;
+use folkmoot_home::{ConfigError, Secret, invalid, read_named_file};
 use folkmoot_hub::is_loopback;
-use secrecy::{ExposeSecret, SecretString};
+use secrecy::ExposeSecret;
 
-use super::error::{ConfigError, invalid};
 use super::unchecked::UncheckedConfig;
 use super::values::{check_address, check_key, check_listen};
 
@@ -72,64 +71,10 @@ pub struct Tls {
     pub authorities: Option<PathBuf>,
 }
 
-/// A URL that may contain a password, or `file:` followed by the name of a file that contains it. It is never printed.
-#[derive(Clone, PartialEq, Eq)]
-pub struct Secret(pub String);
-
-impl fmt::Debug for Secret {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("[redacted]")
-    }
-}
-
-impl Secret {
-    /// Returns the URL. A file name is relative to systemd's credentials folder, if there is one.
-    ///
-    /// # Errors
-    /// The file can't be read.
-    pub fn reveal(&self) -> Result<SecretString, ConfigError> {
-        let Some(name) = self.0.strip_prefix("file:") else {
-            return Ok(self.0.as_str().into());
-        };
-        let path =
-            PathBuf::from(std::env::var_os("CREDENTIALS_DIRECTORY").unwrap_or_default()).join(name);
-        Ok(read(&path)?.trim().into())
-    }
-
-    /// Parses the URL as a broker's address.
-    pub(crate) fn broker(&self) -> Result<Address, ConfigError> {
-        let address = self.reveal()?.expose_secret().parse();
-        address.map_err(|expected: &str| invalid("broker", "unreadable", expected))
-    }
-
-    pub(super) fn of(
-        key: &str,
-        text: Option<&String>,
-        schemes: &[&str],
-    ) -> Result<Option<Self>, ConfigError> {
-        match text {
-            Some(text)
-                if !schemes
-                    .iter()
-                    .chain(&["file:"])
-                    .any(|scheme| text.starts_with(scheme)) =>
-            {
-                Err(invalid(
-                    key,
-                    "unreadable",
-                    format!("it to start with {} or file:", schemes.join(", ")),
-                ))
-            }
-            text => Ok(text.cloned().map(Self)),
-        }
-    }
-}
-
-fn read(path: &Path) -> Result<String, ConfigError> {
-    folkmoot_chain::read_text(path).map_err(|source| ConfigError::File {
-        path: path.to_owned(),
-        source,
-    })
+/// Parses the setting `broker`.
+pub(crate) fn broker_address(url: &Secret) -> Result<Address, ConfigError> {
+    let address = url.reveal()?.expose_secret().parse();
+    address.map_err(|expected: &str| invalid("broker", "unreadable", expected))
 }
 
 /// A certificate chain and its private key.
@@ -171,7 +116,12 @@ impl Tls {
     pub(crate) fn read_identity(&self) -> Result<Option<Pem>, ConfigError> {
         self.identity
             .as_ref()
-            .map(|[certificate, key]| Ok((read(certificate)?.into(), read(key)?.into())))
+            .map(|[certificate, key]| {
+                Ok((
+                    read_named_file(certificate)?.into(),
+                    read_named_file(key)?.into(),
+                ))
+            })
             .transpose()
     }
 
@@ -179,7 +129,7 @@ impl Tls {
         Ok(self
             .authorities
             .as_deref()
-            .map(read)
+            .map(read_named_file)
             .transpose()?
             .unwrap_or_default()
             .into())
@@ -221,7 +171,7 @@ impl Commons {
         let broker = config.broker.clone().map(Secret);
         // The file may exist only once the service has started.
         if let Some(url) = broker.as_ref().filter(|url| !url.0.starts_with("file:")) {
-            url.broker()?;
+            broker_address(url)?;
         }
         Ok(Some(Self {
             network,

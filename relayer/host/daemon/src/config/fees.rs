@@ -2,8 +2,8 @@
 
 use folkmoot_chain::GasPrice;
 use folkmoot_engine::{Fees, GroupSize};
+use folkmoot_home::{ConfigError, invalid};
 
-use super::error::{ConfigError, invalid};
 use super::unchecked::UncheckedConfig;
 use super::values::check_address;
 

@@ -4,11 +4,9 @@ use std::path::Path;
 
 use figment::Figment;
 use figment::providers::{Env, Format, Toml};
+use folkmoot_home::{ConfigError, ConfigFile, Home, PREFIX};
 
-use super::error::ConfigError;
-use super::file::ConfigFile;
-use super::home::Home;
-use super::unchecked::{PREFIX, defaults, keys};
+use super::unchecked::{defaults, keys};
 
 /// The defaults, overridden by the named file or else by the home folder's.
 pub(super) fn with_file(

@@ -5,9 +5,9 @@ use std::num::NonZeroU32;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use folkmoot_home::{ConfigError, invalid};
 use ipnet::IpNet;
 
-use super::error::{ConfigError, invalid};
 use super::unchecked::UncheckedConfig;
 
 /// The allowed range of the client timeout, in seconds.

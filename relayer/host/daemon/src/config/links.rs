@@ -1,8 +1,8 @@
 //! The settings for links with groups on other sites.
 
 use folkmoot_engine::links::site_name;
+use folkmoot_home::{ConfigError, invalid};
 
-use super::error::{ConfigError, invalid};
 use super::unchecked::UncheckedConfig;
 use super::values::{HTTP, is_http};
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use folkmoot_home::{ConfigError, invalid};
 use folkmoot_pages::{ANYBODY, Mail, MailError, PARTNERS};
 use folkmoot_words::{Denomination, DenominationError};
 
-use super::error::{ConfigError, invalid};
 use super::unchecked::UncheckedConfig;
 use super::values::check_address;
 

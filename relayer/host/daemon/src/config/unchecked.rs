@@ -5,9 +5,6 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-/// The prefix of environment variables. The key follows in upper case, as in `FOLKMOOT_LISTEN`.
-pub const PREFIX: &str = "FOLKMOOT_";
-
 /// The documentation of a setting.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting {

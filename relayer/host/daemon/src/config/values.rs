@@ -3,8 +3,7 @@
 use std::net::SocketAddr;
 
 use folkmoot_chain::keystore::KeyName;
-
-use super::error::{ConfigError, invalid};
+use folkmoot_home::{ConfigError, invalid};
 
 /// The expectation in the error for an invalid URL.
 pub(super) const HTTP: &str = "an address that starts with http:// or https://";

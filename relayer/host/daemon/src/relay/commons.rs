@@ -15,7 +15,7 @@ use super::error::RelayError;
 use super::indexer::Indexer;
 use super::listener::listen;
 use crate::api::LocalClient;
-use crate::config::{Commons, Config, Provider};
+use crate::config::{Commons, Config, Provider, broker_address};
 
 /// A relayer's running commons services.
 pub struct Serving {
@@ -152,7 +152,7 @@ pub(super) async fn launch(
     }
     if let Some(url) = &commons.broker {
         let (publisher, stop) = (
-            Arc::new(Publisher::new(Arc::clone(&hub), url.broker()?)),
+            Arc::new(Publisher::new(Arc::clone(&hub), broker_address(url)?)),
             stop.clone(),
         );
         serving.publisher = Some(Arc::clone(&publisher));

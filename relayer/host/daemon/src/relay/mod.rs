@@ -27,4 +27,4 @@ pub use reload::Reloader;
 pub use running::Relay;
 pub use signers::Signers;
 pub use start::{Environment, start};
-pub use storage::{POSTGRES_MARKER_TEXT, effective_storage, postgres_marker};
+pub use storage::effective_storage;

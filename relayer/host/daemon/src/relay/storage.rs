@@ -1,21 +1,12 @@
 //! Decides whether a relayer's data is in PostgreSQL or in files.
 
-use std::path::{Path, PathBuf};
-
 use folkmoot_chain::clock::{self, Clock};
+use folkmoot_home::{POSTGRES_MARKER_TEXT, postgres_marker};
 use folkmoot_private_files as private_files;
 use tracing::warn;
 
 use super::error::RelayError;
 use crate::config::{Config, ConfigError};
-
-/// The content of the [`postgres_marker`].
-pub const POSTGRES_MARKER_TEXT: &str = "This relayer's data is in PostgreSQL, so it refuses to start without the setting `postgres`.\n";
-
-/// Returns the path of the file that shows that the relayer has used PostgreSQL. `database` is that setting.
-pub fn postgres_marker(database: &Path) -> PathBuf {
-    database.with_added_extension("in-postgres")
-}
 
 /// Returns the configuration to find the databases with. It has no `postgres` while the journal is in a file and not in
 /// PostgreSQL, so that an existing site keeps all its files until they are moved.

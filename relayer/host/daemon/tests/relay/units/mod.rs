@@ -2,5 +2,4 @@
 
 mod client_address;
 mod coin_names;
-mod home_folder;
 mod log;

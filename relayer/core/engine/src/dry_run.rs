@@ -14,7 +14,8 @@ use crate::error::EngineError;
 use crate::faults::NoFaults;
 use crate::groups::GroupCache;
 use crate::groups::convert::moment;
-use crate::settings::{Settings, SigningKeys};
+use crate::settings::Settings;
+use crate::signers::Signers;
 use crate::startup;
 
 /// The result of a dry run.
@@ -37,7 +38,7 @@ pub struct Survey {
 /// No node of this chain responds, or nothing can be read.
 pub async fn survey(
     settings: &Settings,
-    keys: SigningKeys,
+    keys: Signers,
     clock: Arc<dyn Clock>,
 ) -> Result<Survey, EngineError> {
     let limit = settings.requests_per_second;

@@ -6,18 +6,21 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_store::{AdvisoryLock, LinkStore, WebhookStore};
 
 use crate::accounts::balances;
+use crate::connector::Connector;
 use crate::context::Sharing;
 use crate::error::EngineError;
 use crate::faults::Faults;
 use crate::handle::Handle;
+use crate::intake::{BatchWriterTask, Intake, IntakeSettings};
 use crate::leadership::Leadership;
+use crate::links::TransportSettings;
 use crate::links::signals::LinkSignals;
-use crate::links::{Transport, TransportSettings};
 use crate::maintenance::{orphaned_ballots, retention};
 use crate::orders::OrderSubmitter;
 use crate::peers::sync;
 use crate::scheduler::Scheduler;
-use crate::settings::{ProposalIdFn, Settings, SigningKeys};
+use crate::settings::{ProposalIdFn, Settings};
+use crate::signers::Signers;
 use crate::startup;
 use crate::status::SharedStatus;
 use crate::tasks::TaskGroup;
@@ -45,7 +48,7 @@ impl Engine {
     /// A failure that waiting can't fix.
     pub async fn open(
         settings: &Settings,
-        keys: SigningKeys,
+        keys: Signers,
         clock: Arc<dyn Clock>,
         faults: Arc<dyn Faults>,
     ) -> Result<Self, EngineError> {
@@ -58,7 +61,7 @@ impl Engine {
     /// A failure that waiting can't fix.
     pub async fn open_on_site(
         settings: &Settings,
-        keys: SigningKeys,
+        keys: Signers,
         clock: Arc<dyn Clock>,
         faults: Arc<dyn Faults>,
     ) -> Result<Self, EngineError> {
@@ -67,7 +70,7 @@ impl Engine {
 
     async fn open_with(
         settings: &Settings,
-        keys: SigningKeys,
+        keys: Signers,
         clock: Arc<dyn Clock>,
         faults: Arc<dyn Faults>,
         sharing: Sharing,
@@ -125,13 +128,21 @@ impl Engine {
         self.handle.clone()
     }
 
-    /// Loads the links with other sites. The caller starts their task.
-    pub fn open_links(
+    /// Also returns the task that stores ballots, for the caller to start. Call this once.
+    pub fn connector(
         &self,
-        settings: TransportSettings,
-    ) -> impl Future<Output = Transport> + Send + use<> {
-        let store = self.link_store.clone();
-        Transport::open(self.handle(), store, self.link_signals.clone(), settings)
+        intake: IntakeSettings,
+        links: TransportSettings,
+    ) -> (Connector, BatchWriterTask) {
+        let (intake, ballot_writer) = Intake::new(self.handle(), intake);
+        let connector = Connector {
+            engine: self.handle(),
+            intake,
+            link_store: self.link_store.clone(),
+            link_signals: self.link_signals.clone(),
+            link_settings: links,
+        };
+        (connector, ballot_writer)
     }
 
     /// Returns the queue of webhooks, which shares the engine's database.

@@ -12,8 +12,8 @@ use crate::context::Context;
 use crate::error::EngineError;
 use crate::leadership::Leadership;
 use crate::orders::OrderSubmitter;
-use crate::settings::{Fees, SigningKeys};
-use crate::suspension::Suspensions;
+use crate::settings::Fees;
+use crate::signers::Signers;
 
 /// The capacity of the scheduler's command queue. Further senders wait.
 const QUEUE: usize = 256;
@@ -53,7 +53,6 @@ pub struct Handle {
     commands: mpsc::Sender<Command>,
     orders: OrderSubmitter,
     dropped: Arc<BTreeSet<String>>,
-    suspensions: Suspensions,
     leadership: Leadership,
     stop: CancellationToken,
 }
@@ -72,7 +71,6 @@ impl Handle {
             commands,
             orders,
             dropped: Arc::new(dropped),
-            suspensions: Suspensions::default(),
             leadership,
             stop: CancellationToken::new(),
         };
@@ -98,10 +96,6 @@ impl Handle {
         &self.leadership
     }
 
-    pub(crate) const fn suspensions(&self) -> &Suspensions {
-        &self.suspensions
-    }
-
     /// Returns the token that stops the engine when it is cancelled.
     pub fn stop_token(&self) -> CancellationToken {
         self.stop.clone()
@@ -115,7 +109,7 @@ impl Handle {
 
     /// Replaces the configured groups and their keys, the carrier, the fee granter and the budgets. The other limits
     /// on fees, and the former keys, stay as they are.
-    pub async fn reconfigure(&self, fees: &Fees, keys: SigningKeys) -> Result<(), EngineError> {
+    pub async fn reconfigure(&self, fees: &Fees, keys: Signers) -> Result<(), EngineError> {
         self.context.accounts.configure(fees, keys)?;
         // The next poll would not replace the balance of an account that no longer pays.
         let accounts = self.context.accounts.payers().balances();

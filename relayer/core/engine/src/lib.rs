@@ -6,7 +6,7 @@
 //!
 //! To run it, call [`Engine::open`] with [`Settings`], keep an [`Engine::handle`], and [`Engine::spawn`] it into a
 //! [`TaskGroup`]. [`survey()`] is a dry run. [`intake::Intake`] accepts members' signed ballots and orders. The engine has no
-//! configuration file and no HTTP server: `folkmoot-daemon` adds those.
+//! HTTP server: `folkmoot-server` adds that.
 //!
 //! | Folder | Responsibility |
 //! |---|---|
@@ -24,6 +24,7 @@
 //! | `maintenance` | Deletes old records, and closes orphaned ballots |
 
 pub mod accounts;
+mod connector;
 mod context;
 pub mod contract;
 mod dry_run;
@@ -45,12 +46,14 @@ pub mod peers;
 pub mod rate_limit;
 mod scheduler;
 mod settings;
+mod signers;
+mod site;
 mod startup;
 pub mod status;
-mod suspension;
 mod tasks;
 pub mod traces;
 
+pub use connector::{Connection, Connector};
 pub use context::Context;
 pub use dry_run::{Survey, survey};
 pub use engine::Engine;
@@ -58,5 +61,7 @@ pub use error::EngineError;
 pub use follower::BlockHistory;
 pub use groups::convert::{heard, next_ballot, proposal_of};
 pub use handle::Handle;
-pub use settings::{Fees, GroupSize, PeerAddresses, ProposalIdFn, Settings, SigningKeys};
+pub use settings::{Fees, GroupSize, PeerAddresses, ProposalIdFn, Settings};
+pub use signers::Signers;
+pub use site::SiteHooks;
 pub use tasks::TaskGroup;

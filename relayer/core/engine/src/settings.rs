@@ -1,11 +1,10 @@
-//! The settings and keys that the engine starts with.
+//! The settings that the engine starts with.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
-use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::{GasPrice, Prices, Signer};
+use folkmoot_chain::{GasPrice, Prices};
 use folkmoot_store::Source;
 
 /// The least default budget, in the fees' denomination.
@@ -49,17 +48,6 @@ pub struct Settings {
     pub dropped: BTreeSet<String>,
     /// Identifies the proposal that an order opened, for the order's receipt.
     pub proposal_id: ProposalIdFn,
-}
-
-/// The keys that the engine signs with.
-#[derive(Clone, Default)]
-pub struct SigningKeys {
-    /// Each group's own account, by the group's address.
-    pub groups: BTreeMap<String, Arc<dyn Signer>>,
-    /// The account that sends the messages that anyone may send.
-    pub carrier: Option<Arc<dyn Signer>>,
-    /// Accounts that used to sign for a group. They never sign transactions.
-    pub former: Vec<Arc<dyn Signer>>,
 }
 
 /// The URLs of the relayers that serve the same groups.

@@ -16,7 +16,8 @@ use crate::error::EngineError;
 use crate::faults::Faults;
 use crate::metrics::Metrics;
 use crate::peers::Peers;
-use crate::settings::{Settings, SigningKeys};
+use crate::settings::Settings;
+use crate::signers::Signers;
 
 /// The most gas for one account's jobs in a shared transaction. A roll-up takes about a fiftieth of it.
 const JOINED_GAS: u64 = 8_000_000;
@@ -28,7 +29,7 @@ pub(crate) fn context(
     settings: &Settings,
     client: Client,
     store: Arc<dyn Store>,
-    keys: SigningKeys,
+    keys: Signers,
     clock: Arc<dyn Clock>,
     faults: Arc<dyn Faults>,
     sharing: Sharing,

@@ -23,7 +23,8 @@ use folkmoot_chain::{
 use folkmoot_plan::View;
 use folkmoot_rules::ProposalId;
 
-use crate::settings::{Fees, SigningKeys};
+use crate::settings::Fees;
+use crate::signers::Signers;
 pub use fee_payers::FeePayers;
 pub use funds::{Funds, Limit, Payer, Priority, Shortfall, VOTE_GAS};
 pub(crate) use holds::{Holds, batch_time};
@@ -73,7 +74,7 @@ impl Accounts {
         clock: Arc<dyn Clock>,
         config: WriterConfig,
         fees: &Fees,
-        keys: SigningKeys,
+        keys: Signers,
     ) -> Result<Self, SignerError> {
         let prices = fees.prices();
         let blocks = BlockFeed::default();
@@ -112,7 +113,7 @@ impl Accounts {
 
     /// Replaces the configured groups and their accounts, the carrier, the granter and the budgets. A writer that is no
     /// longer needed finishes its queue.
-    pub(crate) fn configure(&self, fees: &Fees, keys: SigningKeys) -> Result<(), SignerError> {
+    pub(crate) fn configure(&self, fees: &Fees, keys: Signers) -> Result<(), SignerError> {
         let mut signers = BTreeMap::new();
         let mut address_of = |signer: Arc<dyn Signer>| {
             let address = signer.address(self.prefix())?;

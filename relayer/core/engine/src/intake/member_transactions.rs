@@ -1,6 +1,8 @@
 //! Drafts and broadcasts a member's own transaction, signed as Amino JSON, which every Cosmos wallet and a Ledger can
 //! display.
 
+use std::net::IpAddr;
+use std::num::NonZeroU32;
 use std::time::Duration;
 
 use cosmwasm_std::{Binary, Coin, Uint64};
@@ -11,14 +13,34 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::Intake;
-use super::problems::{node_error, refused};
+use super::problems::{busy, node_error, refused};
 use crate::Context;
+use crate::rate_limit::KeyedLimit;
 
 /// The lowest gas limit, as a percentage of the simulated gas. The `gas_percent` setting can only raise it, because a member
 /// pays the fee even if the transaction runs out of gas.
 const MIN_GAS_PERCENT: u64 = 150;
 /// How long to wait for a block. It is shorter than the request timeout, whose error would say that nothing was sent.
 const TIMEOUT: Duration = Duration::from_secs(20);
+/// Steps of members' own transactions per minute, for all clients together.
+const STEPS_PER_MINUTE: NonZeroU32 = NonZeroU32::new(60).unwrap();
+/// The same, for one address.
+const STEPS_PER_ADDRESS: NonZeroU32 = NonZeroU32::new(20).unwrap();
+
+pub(super) struct TransactionLimits {
+    total: KeyedLimit<()>,
+    by_address: KeyedLimit<IpAddr>,
+}
+
+impl TransactionLimits {
+    pub(super) fn new() -> Self {
+        let minute = Duration::from_secs(60);
+        Self {
+            total: KeyedLimit::new(STEPS_PER_MINUTE, minute),
+            by_address: KeyedLimit::new(STEPS_PER_ADDRESS, minute),
+        }
+    }
+}
 
 /// The result of `signAmino`. The wallet may have changed the fee and the memo.
 #[derive(Deserialize)]
@@ -96,9 +118,18 @@ fn build_draft(
 }
 
 impl Intake {
+    /// Counts a step that lets anyone cause a request to the node, so that jobs keep their share of the node.
+    pub fn count_node_request(&self, from: Option<IpAddr>) -> Result<(), Problem> {
+        let limits = &self.transaction_limits;
+        let taken = from.map_or(Ok(()), |address| limits.by_address.take(&address, 1));
+        let taken = taken.and_then(|()| limits.total.take(&(), 1));
+        taken.map_err(|_| busy(&self.context.metrics))
+    }
+
     /// Returns the document that a wallet signs for a member's own transaction.
     pub async fn draft_transaction(&self, call: Call<'_>) -> Result<Value, Problem> {
-        self.suspensions.check(call.group)?;
+        self.count_node_request(call.from)?;
+        self.check_not_suspended(call.group)?;
         let context = &self.context;
         let account = context
             .client
@@ -149,7 +180,8 @@ impl Intake {
         call: Call<'_>,
         answer: &Value,
     ) -> Result<(u64, String), Problem> {
-        self.suspensions.check(call.group)?;
+        self.count_node_request(call.from)?;
+        self.check_not_suspended(call.group)?;
         let context = &self.context;
         let Answer { signed, signature } = Answer::deserialize(answer)
             .map_err(|error| Problem::malformed(detail!("answer-unreadable", error)))?;

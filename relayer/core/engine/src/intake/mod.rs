@@ -13,7 +13,6 @@ mod listing;
 mod lookup;
 mod member_transactions;
 mod orders;
-mod private_texts;
 pub mod problems;
 mod proof;
 mod query_cache;
@@ -27,6 +26,7 @@ mod sponsored;
 use std::num::{NonZero, NonZeroU32};
 use std::sync::Arc;
 
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::intake::Problem;
 use tokio::sync::Semaphore;
@@ -36,12 +36,13 @@ use self::ballots::{BatchWriter, ReadAhead};
 pub use self::batch::Batch;
 pub use self::json::parse_json;
 pub use self::listing::ListedProposal;
+use self::member_transactions::TransactionLimits;
 pub use self::orders::{Orders, parse_orders};
 pub use self::proof::SignedReceipt;
 use self::query_cache::QueryCache;
 use self::quota::SeatQuota;
 pub use self::receipts::Found;
-use crate::suspension::Suspensions;
+use crate::site::SiteHooks;
 use crate::{Context, Handle};
 
 /// The limits and options of an [`Intake`].
@@ -65,21 +66,19 @@ pub struct Intake {
     queries: QueryCache,
     read_ahead: ReadAhead,
     signs_receipts: bool,
-    suspensions: Suspensions,
+    site: Option<Arc<dyn SiteHooks>>,
     gate: Arc<orders::Gate>,
-    text_check: private_texts::TextCheck,
+    transaction_limits: Arc<TransactionLimits>,
     /// Limits concurrent signature checks to the number of processors.
     verifiers: Arc<Semaphore>,
 }
 
 impl Intake {
-    /// Also returns the task that stores ballots, for the caller to start.
-    pub fn new(engine: Handle, settings: IntakeSettings) -> (Self, BatchWriterTask) {
+    pub(crate) fn new(engine: Handle, settings: IntakeSettings) -> (Self, BatchWriterTask) {
         let context = engine.context().clone();
         let quota = SeatQuota::new(settings.max_acts_per_day, context.metrics.clone());
         let (batch_writer, task) = BatchWriter::new(engine.clone(), quota.clone());
         let processors = std::thread::available_parallelism().map_or(1, NonZero::get);
-        let suspensions = engine.suspensions().clone();
         let intake = Self {
             context,
             engine,
@@ -88,22 +87,30 @@ impl Intake {
             queries: QueryCache::new(settings.requests_per_second),
             read_ahead: ReadAhead::default(),
             signs_receipts: settings.signs_receipts,
-            suspensions,
+            site: None,
             gate: Arc::default(),
-            text_check: private_texts::TextCheck::default(),
+            transaction_limits: Arc::new(TransactionLimits::new()),
             verifiers: Arc::new(Semaphore::new(processors)),
         };
         (intake, task)
     }
 
-    /// Refuses new messages for every group that `is_suspended` accepts. Only the first call has an effect.
-    pub fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
-        self.suspensions.set(is_suspended);
+    pub(crate) fn for_site(self, site: Option<Arc<dyn SiteHooks>>) -> Self {
+        Self { site, ..self }
     }
 
-    /// Whether the site's host has suspended a group.
-    pub fn is_suspended(&self, group: &str) -> bool {
-        self.suspensions.includes(group)
+    fn check_not_suspended(&self, group: &str) -> Result<(), Problem> {
+        match &self.site {
+            Some(site) if site.is_suspended(group) => Err(problems::suspended(group)),
+            _ => Ok(()),
+        }
+    }
+
+    async fn check_texts(&self, group: &str, act: ExecuteMsg) -> Result<(), Problem> {
+        match &self.site {
+            Some(site) => site.check_texts(group, act).await,
+            None => Ok(()),
+        }
     }
 
     /// Runs a signature check on a blocking thread, once a processor is free.

@@ -1,9 +1,13 @@
 //! The problems that several steps report.
 
+use std::time::Duration;
+
 use folkmoot_chain::ChainError;
 use folkmoot_detail::{Detail, detail};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_store::StoreError;
+
+use crate::metrics::Metrics;
 
 /// The relayer hasn't read its groups yet.
 pub fn starting() -> Problem {
@@ -14,6 +18,19 @@ pub fn starting() -> Problem {
 pub(super) fn paused(reason: &str) -> Problem {
     let problem = Problem::from_parts("/problems/paused".to_owned(), 503, reason);
     problem.titled("The site is paused")
+}
+
+pub(super) fn suspended(group: &str) -> Problem {
+    let kind = "/problems/group-suspended".to_owned();
+    Problem::from_parts(kind, 403, detail!("group-suspended"))
+        .titled("The group is suspended")
+        .with("group", group)
+}
+
+/// A limit that all clients share has been reached. The refusal is counted in `metrics`.
+pub fn busy(metrics: &Metrics) -> Problem {
+    metrics.refused(Code::Busy.label());
+    Problem::new(Code::Busy, detail!("relayer-busy")).after(Duration::from_secs(30))
 }
 
 /// The chain refuses a transaction, or would refuse it.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use cosmos_sdk_proto::Any;
+use folkmoot_api::invitation::InvitationClaim;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Job, WriteError, Writer, execute};
 use folkmoot_protocol::intake::{Code, Problem};
@@ -21,6 +22,22 @@ impl Intake {
     ) -> Result<u64, Problem> {
         self.check_texts(group, message.clone()).await?;
         self.quota.take(group, seat)?;
+        self.send_call(group, message).await
+    }
+
+    /// Submits a claim whose signature the caller has verified, and returns its block's height. A claim can succeed only
+    /// once, so it counts against no seat.
+    pub async fn claim_invitation(
+        &self,
+        group: &str,
+        claim: InvitationClaim,
+    ) -> Result<u64, Problem> {
+        let message = ExecuteMsg::ClaimInvitation(claim.into());
+        self.check_texts(group, message.clone()).await?;
+        self.send_call(group, &message).await
+    }
+
+    async fn send_call(&self, group: &str, message: &ExecuteMsg) -> Result<u64, Problem> {
         let writer = self.sponsor_of(group)?;
         let call = execute(writer.address(), group, message, Vec::new());
         let call = call.map_err(problems::node_error)?;
@@ -42,7 +59,7 @@ impl Intake {
         group: &str,
         messages: Vec<Any>,
     ) -> Result<u64, Problem> {
-        self.suspensions.check(group)?;
+        self.check_not_suspended(group)?;
         admission::check_sponsored(self, group).await?;
         let charge = BudgetCharge::new(&self.context, group, CARRY_ORDERS);
         let job = Job::of(messages).announced_to(Arc::new(charge));

@@ -370,7 +370,7 @@ impl Link {
             message,
             ExecuteMsg::Propose { .. } | ExecuteMsg::Amend { .. } | ExecuteMsg::PartnerEntry { .. }
         );
-        is_action && self.shared.engine.suspensions().includes(&self.own().group)
+        is_action && self.shared.is_suspended(&self.own().group)
     }
 
     pub(super) async fn is_founded(&self) -> Result<bool, LinkError> {

@@ -1,6 +1,6 @@
 //! What all links share: the engine, the database, the guarded client and the host's rules.
 
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Pace;
@@ -12,6 +12,7 @@ use folkmoot_store::LinkStore;
 use super::sites::Sites;
 use crate::context::Context;
 use crate::handle::Handle;
+use crate::site::SiteHooks;
 
 /// Longer than a partner takes to hold a request, or to put statements in a block of a public chain.
 const LIMITS: Limits = Limits {
@@ -26,10 +27,7 @@ pub(super) struct Shared {
     pub sites: Sites,
     /// Empty if the relayer has no public address.
     pub own_url: String,
-    /// This is weak because the web app, which provides it, has a reference to the links.
-    pub attachments: OnceLock<Weak<dyn Attachments>>,
-    /// The time of the chain's latest restore from a backup, in Unix seconds.
-    pub restored_at: OnceLock<u64>,
+    pub site: Option<Arc<dyn SiteHooks>>,
 }
 
 impl Shared {
@@ -37,13 +35,20 @@ impl Shared {
         self.engine.context()
     }
 
-    pub(super) fn attachments(&self) -> Option<Arc<dyn Attachments>> {
-        self.attachments.get()?.upgrade()
+    pub(super) fn attachments(&self) -> Option<&dyn Attachments> {
+        let site: &dyn Attachments = self.site.as_deref()?;
+        Some(site)
     }
 
-    /// Returns 0 if there was no restore.
+    /// Returns the time of the chain's latest restore in Unix seconds, or 0 if there was none.
     pub(super) fn restored_at(&self) -> u64 {
-        self.restored_at.get().copied().unwrap_or_default()
+        let site = self.site.as_ref();
+        site.and_then(|site| site.chain_restored_at()).unwrap_or(0)
+    }
+
+    pub(super) fn is_suspended(&self, group: &str) -> bool {
+        let site = self.site.as_ref();
+        site.is_some_and(|site| site.is_suspended(group))
     }
 
     /// Whether the site's own chain has the right time. It doesn't while it is paused or catching up.

@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::Ordering;
-use std::sync::{Arc, OnceLock, PoisonError, RwLock};
+use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use folkmoot_api::msg::{LinkSide, LinkState};
@@ -17,7 +17,7 @@ use folkmoot_outbound::GuardedClient;
 use folkmoot_protocol::intake::Problem;
 use folkmoot_protocol::links::proxy::msg::LinkView;
 use folkmoot_protocol::links::proxy::terms::opposite;
-use folkmoot_protocol::links::{Attachments, Envelope, LinkError};
+use folkmoot_protocol::links::{Envelope, LinkError};
 use folkmoot_store::{ChangeDetector, LinkRecord, LinkStore};
 use tokio::sync::Notify;
 use tokio::task::JoinSet;
@@ -31,6 +31,7 @@ use super::shared::Shared;
 use super::signals::{BlockNews, LinkSignals};
 use super::sites::Sites;
 use crate::handle::Handle;
+use crate::site::SiteHooks;
 
 /// How often to read what a command or another process has stored, or to retry a search for links. This is real time.
 const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
@@ -59,58 +60,41 @@ pub struct Transport {
 }
 
 impl Transport {
-    /// Loads the stored links, and waits for a node or database that is down.
-    pub(crate) async fn open(
+    pub(crate) fn new(
         engine: Handle,
         store: LinkStore,
         signals: LinkSignals,
         settings: TransportSettings,
+        site: Option<Arc<dyn SiteHooks>>,
     ) -> Self {
-        let transport = Self {
+        Self {
             shared: Arc::new(Shared {
                 engine,
                 store,
                 client: settings.client,
                 sites: Sites::new(settings.enabled, &settings.blocked),
                 own_url: settings.own_url,
-                attachments: OnceLock::new(),
-                restored_at: OnceLock::new(),
+                site,
             }),
             code: Arc::new(ProxyCode::new(settings.wasm)),
             links: Arc::default(),
             added: Arc::default(),
             signals,
-        };
-        let clock = transport.shared.context().clock.as_ref();
-        // Every error counts as transient, so there is none to handle.
-        drop(wait_for("the links", clock, |_| true, || transport.reload()).await);
-        transport
+        }
     }
 
-    /// Returns the task that serves the links until the engine stops. Call this once, before the first request is answered.
-    ///
-    /// `restored_at` is the time of the chain's latest restore from a backup, in Unix seconds.
-    pub fn start(
-        &self,
-        attachments: Option<Arc<dyn Attachments>>,
-        restored_at: Option<u64>,
-    ) -> impl Future<Output = Result<(), String>> + Send + use<> {
-        let shared = &self.shared;
-        shared
-            .restored_at
-            .get_or_init(|| restored_at.unwrap_or_default());
-        if let Some(attachments) = &attachments {
-            shared
-                .attachments
-                .get_or_init(|| Arc::downgrade(attachments));
-        }
-        let transport = self.clone();
-        async move {
-            let stop = transport.shared.engine.stop_token();
-            let ended = stop.run_until_cancelled(transport.run()).await;
-            drop(attachments);
-            ended.map_or(Ok(()), Err)
-        }
+    /// Loads the stored links, and waits for a node or database that is down.
+    pub async fn load(&self) {
+        let clock = self.shared.context().clock.as_ref();
+        // Every error counts as transient, so there is none to handle.
+        drop(wait_for("the links", clock, |_| true, || self.reload()).await);
+    }
+
+    /// Serves the links until the engine stops.
+    pub async fn serve_all(self) -> Result<(), String> {
+        let stop = self.shared.engine.stop_token();
+        let ended = stop.run_until_cancelled(self.run()).await;
+        ended.map_or(Ok(()), Err)
     }
 
     /// Answers `POST /api/v1/links/{id}/sync`.

@@ -129,7 +129,7 @@ impl Link {
 
     /// Acts on the statements that only an earlier release couldn't read.
     async fn reread(&self, memory: &mut UpkeepMemory) -> Result<(), LinkError> {
-        if memory.has_reread || self.shared.engine.suspensions().includes(&self.own().group) {
+        if memory.has_reread || self.shared.is_suspended(&self.own().group) {
             return Ok(());
         }
         let last = self.with(|state| state.position.accepted.number);

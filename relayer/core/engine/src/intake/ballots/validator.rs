@@ -47,7 +47,7 @@ impl<'a> BallotValidator<'a> {
         proposal: ProposalId,
     ) -> Result<Self, Problem> {
         let roster = lookup::followed(intake, group).await?;
-        intake.suspensions.check(group)?;
+        intake.check_not_suspended(group)?;
         let now = intake.context.pulse.moment();
         let view = lookup::proposal(intake, &roster, group, proposal).await?;
         let formalities = lookup::formalities(intake, group, proposal).await?;

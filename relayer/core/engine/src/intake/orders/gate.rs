@@ -1,12 +1,9 @@
 //! Lets a site refuse an entry or a proposal that would count something twice. The contract can't tell, because it knows
 //! only the hashes of private records.
 
-use std::sync::OnceLock;
-
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_store::ReceiptId;
-use futures::future::BoxFuture;
 use serde::Deserialize;
 use tokio::sync::{Mutex, MutexGuard};
 
@@ -17,17 +14,8 @@ use crate::intake::problems::store_error;
 const LOCKS: usize = 32;
 const PAGE_SIZE: u32 = 500;
 
-/// Takes the address of the group that an order is about, the order, and the accepted orders about that group that may not
-/// be on the chain yet.
-type Check = Box<
-    dyn Fn(String, SignedOrder, Vec<SignedOrder>) -> BoxFuture<'static, Result<(), Problem>>
-        + Send
-        + Sync,
->;
-
 #[derive(Default)]
 pub(in crate::intake) struct Gate {
-    check: OnceLock<Check>,
     locks: [Mutex<()>; LOCKS],
 }
 
@@ -42,11 +30,6 @@ fn target<'a>(home: &'a str, act: &'a ExecuteMsg) -> Option<&'a str> {
 }
 
 impl Intake {
-    /// Has `check` approve each new entry, proposal and payment before it is stored. Only the first call has an effect.
-    pub fn check_orders_with(&self, check: Check) {
-        self.gate.check.get_or_init(|| check);
-    }
-
     /// Runs the site's check. Hold the lock until the order is stored, so that the next check sees it.
     pub(super) async fn pass_gate(
         &self,
@@ -54,7 +37,7 @@ impl Intake {
         order: &SignedOrder,
         receipt: &ReceiptId,
     ) -> Result<Option<MutexGuard<'_, ()>>, Problem> {
-        let Some((check, group)) = self.gate.check.get().zip(target(home, &order.act)) else {
+        let Some((site, group)) = self.site.as_ref().zip(target(home, &order.act)) else {
             return Ok(None);
         };
         let sum: usize = group.bytes().map(usize::from).sum();
@@ -81,7 +64,7 @@ impl Intake {
         store.cancel().await.map_err(store_error)?;
         // The same signed order gets its first receipt again.
         if known.is_none() {
-            check(group.to_owned(), order.clone(), waiting).await?;
+            site.check_order(group, order, &waiting).await?;
         }
         Ok(Some(lock))
     }

@@ -39,7 +39,7 @@ impl<'a> OrderValidator<'a> {
     /// Loads a followed group.
     pub(super) async fn open(intake: &'a Intake, group: &'a str) -> Result<Self, Problem> {
         let roster = lookup::followed(intake, group).await?;
-        intake.suspensions.check(group)?;
+        intake.check_not_suspended(group)?;
         Ok(Self {
             intake,
             group,

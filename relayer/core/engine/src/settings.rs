@@ -50,6 +50,28 @@ pub struct Settings {
     pub proposal_id: ProposalIdFn,
 }
 
+impl Settings {
+    /// Follows one node from its next block on, without other relayers.
+    pub fn new(node: &str, prefix: &str, fees: Fees, database: Source) -> Self {
+        Self {
+            nodes: vec![node.to_owned()],
+            requests_per_second: None,
+            chain_id: None,
+            prefix: prefix.to_owned(),
+            fees,
+            gas_percent: 150,
+            database,
+            poll_interval: Duration::from_secs(1),
+            websocket: false,
+            start_height: None,
+            peers: PeerAddresses::default(),
+            skip: BTreeSet::new(),
+            dropped: BTreeSet::new(),
+            proposal_id: |group, number| format!("{group}/{number}"),
+        }
+    }
+}
+
 /// The URLs of the relayers that serve the same groups.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PeerAddresses {

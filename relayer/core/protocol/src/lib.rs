@@ -4,6 +4,7 @@
 
 pub mod changes;
 pub mod election;
+pub mod health;
 pub mod intake;
 pub mod links;
 pub mod minutes;

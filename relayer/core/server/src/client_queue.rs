@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use folkmoot_detail::{Detail, detail};
 use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
 
-use super::client_addr::KnownMember;
+use crate::client_addr::KnownMember;
 
 /// Requests of one address that may be queued. This is half of the default `max_requests_at_once`.
 pub const MAX_QUEUED: usize = 100;
@@ -41,8 +41,6 @@ impl ClientQueues {
         self.enter_as(address, None).await
     }
 
-    /// Public for the tests.
-    ///
     /// Like [`Self::enter`], but a signed-in member has a queue of their own, because a meeting may share one address.
     pub async fn enter_as(
         &self,

@@ -4,16 +4,19 @@ use std::net::SocketAddr;
 
 use tokio::net::TcpListener;
 
-use super::RelayError;
+use crate::error::ServerError;
 
-pub(super) struct Listening {
+/// A bound socket.
+pub struct Listening {
+    /// Accepts the connections.
     pub listener: TcpListener,
     /// The bound address, with the port that the system chose if it was 0.
     pub address: SocketAddr,
 }
 
-pub(super) async fn listen(address: SocketAddr) -> Result<Listening, RelayError> {
-    let failed = |source| RelayError::Listen { address, source };
+/// Binds a socket, or names the address that can't be used.
+pub async fn listen(address: SocketAddr) -> Result<Listening, ServerError> {
+    let failed = |source| ServerError::Listen { address, source };
     let listener = TcpListener::bind(address).await.map_err(failed)?;
     let address = listener.local_addr().map_err(failed)?;
     Ok(Listening { listener, address })

@@ -8,41 +8,34 @@ use folkmoot_engine::Handle;
 use folkmoot_engine::links::Transport;
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_engine::status::SharedStatus;
-use folkmoot_pages::Pages;
 use folkmoot_protocol::links::Links;
 use folkmoot_store::{Lock, Store};
-use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
 
-use super::indexer::Indexer;
-use super::{RelayError, Serving};
-use crate::webhooks::Urls;
+use crate::error::ServerError;
 
 /// A running relayer. Dropping it aborts all its tasks at once, as a power failure would.
-pub struct Relay {
-    pub(super) api: String,
-    pub(super) listen: SocketAddr,
-    pub(super) admin: SocketAddr,
-    pub(super) engine: Handle,
-    pub(super) links: Transport,
-    pub(super) site: Option<(Pages, Indexer)>,
-    pub(super) commons: Option<Serving>,
-    pub(super) webhooks: watch::Sender<Urls>,
-    pub(super) tasks: AbortOnDropHandle<Result<(), String>>,
+pub struct Relayer {
+    pub(crate) api: String,
+    pub(crate) listen: SocketAddr,
+    pub(crate) admin: SocketAddr,
+    pub(crate) engine: Handle,
+    pub(crate) links: Transport,
+    pub(crate) tasks: AbortOnDropHandle<Result<(), String>>,
     /// Keeps a second relayer off the database.
-    pub(super) _lock: Lock,
+    pub(crate) _lock: Option<Lock>,
 }
 
-impl std::fmt::Debug for Relay {
+impl std::fmt::Debug for Relayer {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Relay")
+        f.debug_struct("Relayer")
             .field("api", &self.api)
             .finish_non_exhaustive()
     }
 }
 
-impl Relay {
+impl Relayer {
     /// Returns the URL that members are served at, such as `http://127.0.0.1:8080`.
     pub fn api_url(&self) -> String {
         self.api.clone()
@@ -58,9 +51,9 @@ impl Relay {
         (self.listen, self.admin)
     }
 
-    /// Returns the web app, if it is enabled.
-    pub fn pages(&self) -> Option<&Pages> {
-        self.site.as_ref().map(|(pages, _)| pages)
+    /// Returns the handle that controls the engine.
+    pub const fn engine(&self) -> &Handle {
+        &self.engine
     }
 
     /// Returns the links with groups on other sites.
@@ -71,23 +64,6 @@ impl Relay {
     /// Returns how far the engine has read the chain.
     pub fn chain_status(&self) -> &SharedStatus {
         &self.engine.context().pulse
-    }
-
-    /// Returns the commons services, if they are enabled.
-    pub fn commons(&self) -> Option<&Serving> {
-        self.commons.as_ref()
-    }
-
-    /// Returns when the web app shows everything that is on chain now.
-    ///
-    /// # Errors
-    /// The node or the journal is unavailable.
-    pub async fn refresh_pages(&self) -> Result<(), RelayError> {
-        match &self.site {
-            // Boxed, or every caller's future would contain this large one.
-            Some((_, indexer)) => Ok(Box::pin(indexer.catch_up()).await?),
-            None => Ok(()),
-        }
     }
 
     /// Returns the database of jobs and receipts.
@@ -109,7 +85,7 @@ impl Relay {
     ///
     /// # Errors
     /// The signer has no address on this chain, or the relayer has stopped.
-    pub async fn operate(&self, group: &str, signer: Arc<dyn Signer>) -> Result<(), RelayError> {
+    pub async fn operate(&self, group: &str, signer: Arc<dyn Signer>) -> Result<(), ServerError> {
         Ok(self.engine.operate(group, signer).await?)
     }
 
@@ -117,7 +93,7 @@ impl Relay {
     ///
     /// # Errors
     /// The relayer has stopped.
-    pub async fn nudge(&self) -> Result<(), RelayError> {
+    pub async fn nudge(&self) -> Result<(), ServerError> {
         Ok(self.engine.nudge().await?)
     }
 
@@ -126,18 +102,18 @@ impl Relay {
     ///
     /// # Errors
     /// The relayer has stopped.
-    pub async fn settle(&self) -> Result<(), RelayError> {
+    pub async fn settle(&self) -> Result<(), ServerError> {
         Ok(self.engine.settle().await?)
     }
 
     /// Returns when only a new block or the clock can make the relayer do more: it has read all blocks, and all that is due is
     /// done, or waits for a broadcast transaction to be included.
     ///
-    /// Use this instead of [`Relay::settle`] when the caller makes the blocks. It does not return while the node is unreachable.
+    /// Use this instead of [`Relayer::settle`] when the caller makes the blocks. It does not return while the node is unreachable.
     ///
     /// # Errors
     /// The relayer has stopped.
-    pub async fn idle(&self) -> Result<(), RelayError> {
+    pub async fn idle(&self) -> Result<(), ServerError> {
         Ok(self.engine.idle().await?)
     }
 
@@ -145,7 +121,7 @@ impl Relay {
     ///
     /// # Errors
     /// The relayer has stopped.
-    pub async fn next_deadline(&self, limit: u64) -> Result<Option<u64>, RelayError> {
+    pub async fn next_deadline(&self, limit: u64) -> Result<Option<u64>, ServerError> {
         Ok(self.engine.next_deadline(limit).await?)
     }
 
@@ -153,7 +129,7 @@ impl Relay {
     ///
     /// # Errors
     /// It had already stopped because of an error.
-    pub async fn stop(self) -> Result<(), RelayError> {
+    pub async fn stop(self) -> Result<(), ServerError> {
         self.stopper().cancel();
         self.ended().await
     }
@@ -162,10 +138,10 @@ impl Relay {
     ///
     /// # Errors
     /// The error that stopped it.
-    pub async fn ended(self) -> Result<(), RelayError> {
+    pub async fn ended(self) -> Result<(), ServerError> {
         match self.tasks.await {
-            Ok(ended) => ended.map_err(RelayError::Ended),
-            Err(broken) => Err(RelayError::Ended(broken.to_string())),
+            Ok(ended) => ended.map_err(ServerError::Ended),
+            Err(broken) => Err(ServerError::Ended(broken.to_string())),
         }
     }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// A transfer ends after this long without progress. The largest file needs about 10 kB a second.
-pub(crate) const MAX_PAUSE: Duration = Duration::from_secs(300);
+pub const MAX_TRANSFER_PAUSE: Duration = Duration::from_secs(300);
 
 /// A request extension that all requests on one connection share.
 #[derive(Debug, Clone, Default)]
@@ -21,6 +21,6 @@ impl TransferProgress {
     /// Whether the connection has recently carried part of an archive.
     pub fn is_recent(&self) -> bool {
         let last = *self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        last.is_some_and(|last| last.elapsed() < MAX_PAUSE)
+        last.is_some_and(|last| last.elapsed() < MAX_TRANSFER_PAUSE)
     }
 }

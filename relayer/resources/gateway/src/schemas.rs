@@ -3,10 +3,10 @@
 use axum::http::StatusCode;
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Kind, Permission};
-use folkmoot_http::PROBLEM_JSON;
 use serde_json::{Value, json};
 use utoipa::PartialSchema;
 
+use crate::rest::PROBLEM_JSON;
 use crate::topics::TOPICS;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");

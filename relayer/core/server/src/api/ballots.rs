@@ -6,20 +6,22 @@ use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_engine::intake::{Intake, parse_ballots, parse_json};
-use folkmoot_protocol::intake::{BallotForm, BallotRequest, Problem, Service};
+use folkmoot_protocol::intake::{BallotRequest, Problem, Service};
 use folkmoot_rules::ProposalId;
+use futures::FutureExt;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::middleware::Client;
-use super::{ApiError, AppState, receipts};
+use super::{Api, ApiError, receipts};
+use crate::extension::{FillForm, FormRequest};
 
 type ProposalPath = Result<Path<(String, ProposalId)>, PathRejection>;
 
-pub(super) fn routes() -> OpenApiRouter<AppState> {
+pub(super) fn routes() -> OpenApiRouter<Api> {
     OpenApiRouter::new()
         .routes(routes!(form))
         .routes(routes!(submit))
@@ -39,11 +41,11 @@ pub(super) fn routes() -> OpenApiRouter<AppState> {
     responses((status = 200, description = "OK", body = ref("#/components/schemas/BallotForm"))),
 )]
 async fn form(
-    State(state): State<AppState>,
+    State(state): State<Api>,
     path: ProposalPath,
     head: Parts,
     body: Bytes,
-) -> Result<Json<BallotForm>, ApiError> {
+) -> Result<Response, ApiError> {
     let Path((group, proposal)) = path?;
     let request: BallotRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
     let vote = ExecuteMsg::Vote {
@@ -51,25 +53,31 @@ async fn form(
         choice: request.choice,
         reason: Some(request.reason.clone()),
     };
-    let fill = |vote| fill(&state.intake, (&group, proposal), &request, vote);
-    Ok(Json(match state.sealer.get() {
-        Some(sealer) => Box::pin(sealer.fill(&head, (&group, &request.wallet), vote, fill)).await?,
-        None => fill(vote).await?,
-    }))
+    let wanted = FormRequest {
+        head: &head,
+        group: &group,
+        wallet: &request.wallet,
+        act: vote,
+    };
+    let filler: FillForm<'_> =
+        Box::new(|vote| fill(&state.intake, &group, proposal, &request, vote).boxed());
+    Ok(state.extension.form(wanted, filler).await?)
 }
 
 /// Fills the form with the reason that `vote` has.
 async fn fill(
     intake: &Intake,
-    (group, proposal): (&str, ProposalId),
+    group: &str,
+    proposal: ProposalId,
     request: &BallotRequest,
     vote: ExecuteMsg,
-) -> Result<BallotForm, Problem> {
+) -> Result<Response, Problem> {
     let mut request = request.clone();
     if let ExecuteMsg::Vote { reason, .. } = vote {
         request.reason = reason.unwrap_or_default();
     }
-    intake.ballot_form(group, proposal, &request).await
+    let form = intake.ballot_form(group, proposal, &request).await?;
+    Ok(Json(form).into_response())
 }
 
 #[utoipa::path(
@@ -85,7 +93,7 @@ async fn fill(
     responses((status = 202, description = "Accepted", body = ref("#/components/schemas/Accepted"))),
 )]
 async fn submit(
-    State(state): State<AppState>,
+    State(state): State<Api>,
     path: ProposalPath,
     Extension(client): Extension<Client>,
     headers: HeaderMap,

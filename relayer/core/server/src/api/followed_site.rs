@@ -12,13 +12,14 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
 use folkmoot_detail::detail;
-use folkmoot_http::ApiError;
-use folkmoot_pages::ClientAddr;
 use folkmoot_protocol::intake::{Code, Problem};
 use reqwest::Url;
 
-use super::AppState;
-use super::read_access::{ADVICE, group_in, has_reason, members_only, respond, withhold_reasons};
+use super::access::{
+    ADVICE, group_in, has_reason, members_only, not_followed, respond, withhold_reasons,
+};
+use super::{Api, ApiError};
+use crate::client_addr::ClientAddr;
 
 /// `{"treasury":{}}` in base64. Nobody outside a group gets any part of the answer.
 const PROBE: &str = "eyJ0cmVhc3VyeSI6e319";
@@ -26,7 +27,8 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const REASON_WITHHELD: &str = "it was not accepted, and only the group's members can read why: send it again with a \
                                token from the group's site, or to that site";
 
-pub(crate) struct FollowedSite {
+/// The site whose chain this relayer reads.
+pub struct FollowedSite {
     /// Without the relayer's own token.
     rpc: Url,
     http: reqwest::Client,
@@ -69,7 +71,8 @@ impl FollowedSite {
         }
     }
 
-    pub(crate) async fn is_public(&self, group: &str) -> Result<bool, Problem> {
+    /// Whether the site shows a group to strangers.
+    pub async fn is_public(&self, group: &str) -> Result<bool, Problem> {
         let levels = || {
             self.is_public
                 .lock()
@@ -84,7 +87,7 @@ impl FollowedSite {
         Ok(is_public)
     }
 
-    async fn admits(&self, state: &AppState, head: &Parts) -> Result<bool, Problem> {
+    async fn admits(&self, state: &Api, head: &Parts) -> Result<bool, Problem> {
         let group = group_in(head);
         let is_public = self.is_public(group).await?;
         let credential = head.headers.get(header::AUTHORIZATION);
@@ -92,14 +95,14 @@ impl FollowedSite {
             return Ok(is_public);
         }
         let ClientAddr(from) = head.extensions.get().copied().unwrap_or_default();
-        state.limiter.count_transaction(from)?;
+        state.intake.count_node_request(from)?;
         self.shows(group, credential).await
     }
 }
 
 /// Guards the routes that name a group.
 pub(super) async fn guard(
-    State(state): State<AppState>,
+    State(state): State<Api>,
     request: Request,
     next: Next,
 ) -> Result<Response, ApiError> {
@@ -113,7 +116,7 @@ pub(super) async fn guard(
         return Ok(answer.await);
     }
     if !state.context.follows(group) {
-        return Err(super::read_access::not_followed(&state.context, group).into());
+        return Err(not_followed(&state.context, group).into());
     }
     if path.ends_with("/ballots") || path.ends_with("/orders") {
         let response = answer.await;

@@ -1,4 +1,4 @@
-//! `GET /metrics`: the relayer's and the commons' metrics, in the OpenMetrics text format.
+//! `GET /metrics`: the metrics of the relayer and its site, in the OpenMetrics text format.
 
 use axum::extract::State;
 use axum::http::{StatusCode, header};
@@ -7,7 +7,7 @@ use folkmoot_engine::metrics::Metrics;
 use folkmoot_protocol::links::Links;
 use folkmoot_store::StoreError;
 
-use super::AppState;
+use super::Api;
 
 #[utoipa::path(
     get,
@@ -16,24 +16,21 @@ use super::AppState;
     summary = "Get Prometheus metrics",
     responses((status = 200, description = "OK", body = String, content_type = "application/openmetrics-text")),
 )]
-pub(super) async fn show(State(state): State<AppState>) -> Response {
+pub(super) async fn show(State(state): State<Api>) -> Response {
     state.context.metrics.requested(&state.context.client);
     let metrics = &state.context.metrics;
     if let Err(error) = Box::pin(read_database(&state)).await {
         tracing::debug!(%error, "can't update the metrics that come from the database");
     }
     // Of several checks with one name, the most serious is set last.
-    for check in state.checks.list().into_iter().rev() {
-        metrics.checked(check.name, check.level as i64);
+    for (name, level) in state.extension.check_levels().into_iter().rev() {
+        metrics.checked(name, level as i64);
     }
     for link in state.links.statuses() {
         metrics.link(&link, state.context.stamp());
     }
-    let commons = state
-        .hub
-        .as_ref()
-        .map_or_else(|| Ok(String::new()), |hub| hub.metrics.text());
-    match commons.and_then(|commons| Ok(commons + &state.context.metrics.text()?)) {
+    let of_site = state.extension.metrics();
+    match of_site.and_then(|text| Ok(text + &metrics.text()?)) {
         Ok(text) => ([(header::CONTENT_TYPE, Metrics::MEDIA_TYPE)], text).into_response(),
         Err(error) => {
             tracing::warn!(%error, "the metrics can't be encoded");
@@ -42,7 +39,7 @@ pub(super) async fn show(State(state): State<AppState>) -> Response {
     }
 }
 
-async fn read_database(state: &AppState) -> Result<(), StoreError> {
+async fn read_database(state: &Api) -> Result<(), StoreError> {
     let context = &state.context;
     context.metrics.set_funds(&context.funds().await?);
     // Another process may have reported a loss.

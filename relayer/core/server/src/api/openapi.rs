@@ -3,13 +3,12 @@
 //! The bodies contain the contract's messages, whose schemas come from schemars. Handlers refer to them by name.
 
 use folkmoot_engine::intake::{Ballots, Orders};
-use folkmoot_http::PROBLEM_JSON;
 use folkmoot_protocol::intake::{
     Accepted, BallotForm, BallotRequest, GroupOrderRequest, OrderForm, Problem, Receipt,
     require_defaulted_fields,
 };
 use schemars::r#gen::{SchemaGenerator, SchemaSettings};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use utoipa::openapi::{
     ComponentsBuilder, Content, Info, LicenseBuilder, OpenApi, Ref, RefOr, Required,
     ResponseBuilder, Server, ServerBuilder, ServerVariableBuilder,
@@ -17,9 +16,13 @@ use utoipa::openapi::{
 
 use super::links::{LinkEnvelope, LinkRevocation};
 use super::probes::{Alive, Readiness};
+use super::problem::PROBLEM_JSON;
+
+/// Returns a site's path items, and adds their bodies to the generator.
+pub(super) type SitePaths = fn(&mut SchemaGenerator) -> Map<String, Value>;
 
 /// Builds the OpenAPI 3.1 document.
-pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
+pub(super) fn document(public: OpenApi, mut admin: OpenApi, site_paths: SitePaths) -> Value {
     for item in admin.paths.paths.values_mut() {
         item.servers = Some(vec![operator_server()]);
     }
@@ -50,7 +53,7 @@ pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
     }
     let mut document = json!(api);
     let mut generator = schemas();
-    for (path, item) in folkmoot_pages::site_api_paths(&mut generator) {
+    for (path, item) in site_paths(&mut generator) {
         document["paths"][path] = item;
     }
     let mut definitions = generator.take_definitions();

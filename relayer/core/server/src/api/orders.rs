@@ -6,17 +6,19 @@ use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_engine::intake::{Intake, parse_json, parse_orders};
-use folkmoot_protocol::intake::{GroupOrderRequest, OrderForm, Problem, Service};
+use folkmoot_protocol::intake::{GroupOrderRequest, Problem, Service};
+use futures::FutureExt;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::middleware::Client;
-use super::{ApiError, AppState, receipts};
+use super::{Api, ApiError, receipts};
+use crate::extension::{FillForm, FormRequest};
 
-pub(super) fn routes() -> OpenApiRouter<AppState> {
+pub(super) fn routes() -> OpenApiRouter<Api> {
     OpenApiRouter::new()
         .routes(routes!(form))
         .routes(routes!(submit))
@@ -34,19 +36,21 @@ pub(super) fn routes() -> OpenApiRouter<AppState> {
     responses((status = 200, description = "OK", body = ref("#/components/schemas/OrderForm"))),
 )]
 async fn form(
-    State(state): State<AppState>,
+    State(state): State<Api>,
     path: Result<Path<String>, PathRejection>,
     head: Parts,
     body: Bytes,
-) -> Result<Json<OrderForm>, ApiError> {
+) -> Result<Response, ApiError> {
     let Path(group) = path?;
     let request: GroupOrderRequest = parse_json(&body).map_err(Problem::unreadable_request)?;
-    let act = (*request.act).clone();
-    let fill = |act| fill(&state.intake, &group, &request, act);
-    Ok(Json(match state.sealer.get() {
-        Some(sealer) => Box::pin(sealer.fill(&head, (&group, &request.wallet), act, fill)).await?,
-        None => fill(act).await?,
-    }))
+    let wanted = FormRequest {
+        head: &head,
+        group: &group,
+        wallet: &request.wallet,
+        act: (*request.act).clone(),
+    };
+    let filler: FillForm<'_> = Box::new(|act| fill(&state.intake, &group, &request, act).boxed());
+    Ok(state.extension.form(wanted, filler).await?)
 }
 
 async fn fill(
@@ -54,10 +58,11 @@ async fn fill(
     group: &str,
     request: &GroupOrderRequest,
     act: ExecuteMsg,
-) -> Result<OrderForm, Problem> {
+) -> Result<Response, Problem> {
     let mut request = request.clone();
     *request.act = act;
-    intake.group_order_form(group, &request).await
+    let form = intake.group_order_form(group, &request).await?;
+    Ok(Json(form).into_response())
 }
 
 #[utoipa::path(
@@ -72,7 +77,7 @@ async fn fill(
     responses((status = 202, description = "Accepted", body = ref("#/components/schemas/Accepted"))),
 )]
 async fn submit(
-    State(state): State<AppState>,
+    State(state): State<Api>,
     path: Result<Path<String>, PathRejection>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,

@@ -7,13 +7,12 @@ use axum::http::StatusCode;
 use axum::routing::get;
 use axum::{Json, Router};
 use folkmoot_engine::health::{Health, examine};
-use folkmoot_services::health::{Check, Level, Report};
-use folkmoot_words::Words;
+use folkmoot_protocol::health::{Level, Report};
 use schemars::JsonSchema;
 use serde::Serialize;
 use tokio::sync::Mutex;
 
-use super::AppState;
+use super::Api;
 
 /// The response of the liveness probe.
 #[derive(Serialize, JsonSchema)]
@@ -58,11 +57,10 @@ pub(super) async fn alive() -> Json<Alive> {
         (status = 503, description = "Service Unavailable", body = ref("#/components/schemas/Health")),
     ),
 )]
-pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Readiness>) {
-    let checks = state.checks.list();
-    let health = health_of(&state, &checks).await;
-    let words = Words::default();
-    let checks = checks.iter().map(|check| check.report(&words)).collect();
+pub(super) async fn ready(State(state): State<Api>) -> (StatusCode, Json<Readiness>) {
+    let checks = state.extension.check_reports();
+    let is_failing = checks.iter().any(|check| check.level == Level::Failing);
+    let health = health_of(&state, is_failing).await;
     let status = status_of(&health);
     let warnings = Box::pin(state.context.warnings()).await;
     (
@@ -75,15 +73,11 @@ pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Re
     )
 }
 
-/// The pages and the commons answer only once the journal has read the groups, which takes longer than the relayer does.
-async fn health_of(state: &AppState, checks: &[Check]) -> Health {
+/// A site's pages answer only once it has read the groups, which takes longer than the relayer does.
+async fn health_of(state: &Api, has_failing_check: bool) -> Health {
     let mut health = examine(&state.context).await;
-    health.ready &= checks.iter().all(|check| check.level != Level::Failing);
-    let journal = state.journal.as_ref();
-    let of_pages = journal.and_then(|journal| journal.unfinished(&state.context.pulse));
-    let of_commons = state.hub.as_ref().and_then(|hub| hub.check_ready().err());
-    let of_commons = of_commons.map(|refusal| refusal.to_string());
-    for reason in of_pages.into_iter().chain(of_commons) {
+    health.ready &= !has_failing_check;
+    for reason in state.extension.unready_parts() {
         (health.ready, health.groups.ready) = (false, false);
         health.groups.detail = format!("{}; {reason}", health.groups.detail);
     }
@@ -94,7 +88,7 @@ async fn health_of(state: &AppState, checks: &[Check]) -> Health {
 type Cache = Mutex<Option<(u64, Health)>>;
 
 /// The probes at the members' address, for load balancers and uptime monitors.
-pub(super) fn public() -> Router<AppState> {
+pub(super) fn public() -> Router<Api> {
     let cache = Arc::new(Cache::default());
     let ready = move |State(state)| status_only(state, cache);
     Router::new()
@@ -104,7 +98,7 @@ pub(super) fn public() -> Router<AppState> {
 
 /// Anyone can call this, so the checks run at most once a second. The details are omitted, because they name balances,
 /// nodes and files.
-async fn status_only(state: AppState, cache: Arc<Cache>) -> (StatusCode, Json<Health>) {
+async fn status_only(state: Api, cache: Arc<Cache>) -> (StatusCode, Json<Health>) {
     let asked_at = state.context.clock.now();
     let mut cache = cache.lock().await;
     let now = state.context.clock.now();
@@ -113,8 +107,9 @@ async fn status_only(state: AppState, cache: Arc<Cache>) -> (StatusCode, Json<He
     {
         return answer(health.clone());
     }
-    let checks = state.checks.list();
-    let health = without_details(health_of(&state, &checks).await);
+    let levels = state.extension.check_levels();
+    let is_failing = levels.iter().any(|(_, level)| *level == Level::Failing);
+    let health = without_details(health_of(&state, is_failing).await);
     *cache = Some((state.context.clock.now(), health.clone()));
     answer(health)
 }

@@ -7,7 +7,7 @@ use axum::response::{IntoResponse, Response};
 use folkmoot_engine::intake::Found;
 use folkmoot_protocol::intake::Accepted;
 
-use super::{ApiError, AppState};
+use super::{Api, ApiError};
 
 /// Responds 202 with a receipt and its location, or with a result for each entry of a batch.
 pub(super) fn respond(accepted: Accepted) -> Response {
@@ -29,7 +29,7 @@ pub(super) fn respond(accepted: Accepted) -> Response {
     responses((status = 200, description = "OK", body = ref("#/components/schemas/Receipt"))),
 )]
 pub(super) async fn show(
-    State(state): State<AppState>,
+    State(state): State<Api>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<Json<Found>, ApiError> {

@@ -1,69 +1,47 @@
 //! The state that all handlers share.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
-use folkmoot_engine::intake::{BatchWriterTask, Intake, IntakeSettings};
+use folkmoot_engine::intake::Intake;
 use folkmoot_engine::links::Transport;
-use folkmoot_engine::{Context, Handle};
-use folkmoot_pages::{FormSealer, ReadCheck};
-use folkmoot_services::health::Checks;
+use folkmoot_engine::{Connection, Context, Handle};
 
 use super::followed_site::FollowedSite;
 use super::middleware::Limiter;
 use crate::config::Config;
-use crate::relay::{Hosting, JournalProgress};
+use crate::extension::Extension;
 
+/// The state of the relayer's handlers. Clones share it.
 #[derive(Clone)]
-pub(crate) struct AppState {
+pub struct Api {
+    /// The engine's chain client, database, accounts and status.
     pub context: Context,
-    pub engine: Handle,
+    /// Accepts members' signed ballots and orders.
     pub intake: Intake,
-    pub links: Transport,
-    pub limiter: Limiter,
-    /// Set once the commons are open.
-    pub hub: Option<Arc<folkmoot_hub::Hub>>,
-    pub hosting: Option<Hosting>,
-    /// Set once the web app is open, for every clone.
-    pub sealer: Arc<OnceLock<FormSealer>>,
-    /// Set on a site with its own chain, once the web app is open.
-    pub read_check: Arc<OnceLock<ReadCheck>>,
     /// Set if the node is another server's site, which shows this relayer more than it shows strangers.
     pub followed_site: Option<Arc<FollowedSite>>,
-    /// The web app's list, once that is open.
-    pub checks: Checks,
-    /// Set once the web app is open.
-    pub journal: Option<Arc<JournalProgress>>,
+    pub(crate) links: Transport,
+    pub(super) engine: Handle,
+    pub(super) limiter: Limiter,
+    pub(super) extension: Arc<dyn Extension>,
 }
 
-impl AppState {
-    /// Also returns the task that stores ballots, for the caller to start.
+impl Api {
     pub(crate) fn new(
         config: &Config,
         engine: Handle,
-        links: Transport,
-        hosting: Option<Hosting>,
-    ) -> (Self, BatchWriterTask) {
+        connection: Connection,
+        extension: Arc<dyn Extension>,
+    ) -> Self {
         let context = engine.context().clone();
-        let settings = IntakeSettings {
-            max_acts_per_day: config.limits.max_acts_per_day,
-            requests_per_second: config.requests_per_second,
-            signs_receipts: hosting.is_some(),
-        };
-        let (intake, task) = Intake::new(engine.clone(), settings);
-        let state = Self {
+        Self {
             limiter: Limiter::new(config.limits.clone(), context.metrics.clone()),
+            followed_site: FollowedSite::among(&config.engine.nodes),
+            intake: connection.intake,
+            links: connection.links,
             context,
             engine,
-            intake,
-            links,
-            hub: None,
-            sealer: Arc::default(),
-            hosting,
-            followed_site: FollowedSite::among(&config.nodes),
-            read_check: Arc::default(),
-            checks: Checks::default(),
-            journal: None,
-        };
-        (state, task)
+            extension,
+        }
     }
 }

@@ -2,41 +2,37 @@
 //!
 //! A response that could have shown more to a signed-in caller has `WWW-Authenticate`, whatever its status.
 
-use axum::body::{Body, Bytes, to_bytes};
+use axum::RequestPartsExt;
+use axum::body::{Body, to_bytes};
 use axum::extract::{MatchedPath, Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
-use axum::{Json, RequestPartsExt};
+use axum::response::Response;
 use folkmoot_detail::detail;
 use folkmoot_engine::Context;
-use folkmoot_http::ApiError;
 use folkmoot_pages::Pages;
 use folkmoot_protocol::intake::{Code, Problem, Receipt};
+use folkmoot_server::api::access::{
+    ADVICE, buffer, group_in, has_reason, members_only, not_followed, respond, withhold_reasons,
+};
+use folkmoot_server::api::{ApiError, MAX_BODY};
 use folkmoot_services::chain_access::ChainAccess;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::MAX_BODY;
-
-/// A receipt has a refusal's reason, and a batch's response has a problem for each entry.
-const MAX_RESPONSE: usize = 16 * MAX_BODY;
-
-pub(super) const ADVICE: &str = "only the group's members can read this: sign in as a member, or send a token from \
-                      /account/tokens as `Authorization: Bearer TOKEN` or as the password in the URL";
 const REASON_WITHHELD: &str = "it was not accepted, and only the group's members can read why: sign in as a member, \
                                and send it again";
 
 /// Tells the chain's routes who is calling. They refuse a request that doesn't say.
 pub(super) async fn identify_for_chain(
-    State(pages): State<Option<Pages>>,
+    State(pages): State<Pages>,
     request: Request,
     next: Next,
 ) -> Result<Response, ApiError> {
     // A browser sends no credential with its CORS preflight.
-    let Some(pages) = pages.filter(|_| request.method() != Method::OPTIONS) else {
+    if request.method() == Method::OPTIONS {
         return Ok(next.run(request).await);
-    };
+    }
     let (mut head, body) = request.into_parts();
     let access = pages.latest_chain_access(&head).await?;
     let is_signed_in = access.is_signed_in();
@@ -60,15 +56,12 @@ pub(super) struct Guard {
     pub(super) context: Context,
 }
 
-/// Guards the relayer's own routes. Without a guard, the chain is somebody else's and has no secrets.
+/// Guards the relayer's own routes.
 pub(super) async fn guard_intake(
-    State(guard): State<Option<Guard>>,
+    State(guard): State<Guard>,
     request: Request,
     next: Next,
 ) -> Result<Response, ApiError> {
-    let Some(guard) = guard else {
-        return Ok(next.run(request).await);
-    };
     let (mut head, body) = request.into_parts();
     let route = head.extract::<MatchedPath>().await.ok();
     let route = route.as_ref().map_or("", MatchedPath::as_str);
@@ -90,7 +83,7 @@ impl Guard {
         head: &Parts,
         is_enough: impl Fn(&ChainAccess) -> bool,
     ) -> Result<Option<ChainAccess>, Problem> {
-        if is_enough(&self.pages.public_chain_access())
+        if is_enough(&self.pages.site.public_chain_access())
             || is_enough(&self.pages.chain_access(head).await?)
         {
             return Ok(None);
@@ -165,7 +158,7 @@ impl Guard {
     /// The relayer takes a new group's orders a moment before the journal has read the group.
     async fn wait_for(&self, group: &str) {
         if self.context.follows(group) {
-            self.pages.wait_for_group(group).await;
+            self.pages.site.model_with(group).await;
         }
     }
 
@@ -178,72 +171,9 @@ impl Guard {
     }
 }
 
-/// Returns the problem for a group whose readers aren't known.
-pub(super) fn not_followed(context: &Context, group: &str) -> Problem {
-    let now = context.pulse.now();
-    if context.follows(group) || !now.started || now.unread.contains_key(group) {
-        return folkmoot_engine::intake::problems::starting();
-    }
-    let detail = detail!("group-not-followed", group);
-    Problem::new(Code::GroupNotFollowed, detail).with("group", group)
-}
-
-/// Whether the response to a submission may say why a ballot or an order was refused.
-pub(super) fn has_reason(response: &Response) -> bool {
-    let status = response.status();
-    let has_receipt = response.headers().contains_key(header::LOCATION);
-    !has_receipt && !status.is_server_error() && status != StatusCode::TOO_MANY_REQUESTS
-}
-
-/// Puts `instead` in place of a submission's problem, or of each problem in a batch.
-pub(super) async fn withhold_reasons(response: Response, instead: Problem) -> Response {
-    let status = response.status();
-    if !status.is_success() {
-        return respond(instead);
-    }
-    let (_, body) = buffer(response).await;
-    let mut batch: Value = serde_json::from_slice(&body).unwrap_or_default();
-    let results = batch.get_mut("results").and_then(Value::as_array_mut);
-    for result in results.into_iter().flatten() {
-        if let Some(problem) = result.get_mut("problem") {
-            *problem = json!(instead);
-        }
-    }
-    (status, Json(batch)).into_response()
-}
-
-/// Returns the segment after `/api/v1/groups/`. It isn't decoded, so an encoded address is unknown.
-pub(super) fn group_in(head: &Parts) -> &str {
-    let rest = head.uri.path().strip_prefix("/api/v1/groups/");
-    rest.and_then(|rest| rest.split('/').next())
-        .unwrap_or_default()
-}
-
-async fn buffer(response: Response) -> (axum::http::response::Parts, Bytes) {
-    let (parts, body) = response.into_parts();
-    (
-        parts,
-        to_bytes(body, MAX_RESPONSE).await.unwrap_or_default(),
-    )
-}
-
 fn denial(access: &ChainAccess, detail: &str) -> Problem {
     if !access.is_signed_in() {
         return Problem::new(Code::SignInRequired, detail);
     }
     members_only(detail)
-}
-
-pub(super) fn members_only(detail: &str) -> Problem {
-    Problem::from_parts("/problems/members-only".to_owned(), 403, detail)
-        .titled("Only members can read this")
-}
-
-pub(super) fn respond(problem: Problem) -> Response {
-    let mut response = ApiError::from(problem).into_response();
-    if response.status() == StatusCode::UNAUTHORIZED {
-        let headers = response.headers_mut();
-        headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
-    }
-    response
 }

@@ -13,8 +13,8 @@ use folkmoot_plan::Key;
 
 use super::commons::{Commons, Tls};
 use super::fees::check_fees;
-use super::limits::Limits;
-use super::links::Links;
+use super::limits::check_limits;
+use super::links::check_links;
 use super::site::Site;
 use super::unchecked::{UncheckedConfig, UncheckedGroup};
 use super::values::{HTTP, check_address, check_key, check_listen, is_http};
@@ -34,10 +34,10 @@ impl UncheckedConfig {
         let fees = check_fees(&self)?;
         let (listen, admin_listen) = check_listeners(&self)?;
         let pages = Site::of(&self)?;
-        let (endpoints, links) = (check_endpoints(&self)?, Links::of(&self)?);
+        let (endpoints, links) = (check_endpoints(&self)?, check_links(&self)?);
         let (commons, tls) = (Commons::of(&self)?, Tls::of(&self)?);
         let postgres = Secret::of("postgres", self.postgres.as_ref(), &["postgres"])?;
-        let limits = Limits::of(&self)?;
+        let limits = check_limits(&self)?;
         check_reading(&self)?;
         let peers = check_peers(self.peers, self.public_url)?;
         let groups = check_groups(self.groups, &self.prefix)?;

@@ -10,13 +10,13 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, Uri, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::{Caller, Refusal, Rule};
-use folkmoot_http::ApiError;
 use folkmoot_hub::Hub;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use utoipa::IntoParams;
 use uuid::Uuid;
 
+use super::error::ApiError;
 use crate::parsing::parse;
 
 pub(crate) type HubState = State<Arc<Hub>>;

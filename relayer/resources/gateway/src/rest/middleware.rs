@@ -7,7 +7,6 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::Refusal;
-use folkmoot_http::ApiError;
 use opentelemetry::propagation::TextMapPropagator;
 use opentelemetry_sdk::propagation::TraceContextPropagator;
 use sha2::{Digest, Sha256};
@@ -15,6 +14,7 @@ use tracing::Instrument;
 use tracing::field::Empty;
 use tracing_opentelemetry::OpenTelemetrySpanExt;
 
+use super::error::ApiError;
 use super::extract::HubState;
 use super::response::ChangesWithinVersion;
 use super::strict;

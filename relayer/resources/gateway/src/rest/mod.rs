@@ -2,6 +2,7 @@
 
 #![expect(unused_qualifications, reason = "in what utoipa makes of the handlers")]
 
+mod error;
 mod events;
 mod extract;
 mod federation;
@@ -18,6 +19,7 @@ use folkmoot_hub::Hub;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+pub(crate) use error::PROBLEM_JSON;
 pub(crate) use extract::{Authenticated, HubState, Json};
 pub(crate) use federation::{feed, forwarded};
 pub(crate) use middleware::{handle_request, trace_request};

@@ -4,10 +4,10 @@ use axum::extract::{FromRequest, Request};
 use axum::http::{Method, Uri};
 use folkmoot_commons::wire::{self, Grant};
 use folkmoot_commons::{Refusal, Rule};
-use folkmoot_http::ApiError;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::error::ApiError;
 use super::extract::{Json, Reply};
 use crate::parsing::parse;
 

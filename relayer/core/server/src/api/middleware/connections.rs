@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use axum::Router;
 use folkmoot_engine::metrics::Metrics;
-use folkmoot_pages::TransferProgress;
 use hyper::Request;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
@@ -25,6 +24,7 @@ use tracing::{debug, warn};
 
 use super::client_address::client_network;
 use crate::config::Limits;
+use crate::transfer_progress::TransferProgress;
 
 /// One address may use at most one in this many connections.
 const ADDRESS_SHARE: usize = 4;

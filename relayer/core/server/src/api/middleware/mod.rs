@@ -5,7 +5,6 @@
 
 pub(crate) mod client_address;
 mod connections;
-mod tls;
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -21,10 +20,9 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
 use folkmoot_detail::{Detail, detail};
-use folkmoot_engine::intake::Batch;
+use folkmoot_engine::intake::{Batch, problems};
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_engine::rate_limit::KeyedLimit;
-use folkmoot_pages::{ClientQueues, KnownMember};
 use folkmoot_protocol::intake::{Code, Problem};
 use serde::de::IgnoredAny;
 use tokio::net::TcpListener;
@@ -33,17 +31,13 @@ use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 
-pub(crate) use self::tls::acceptor;
 use super::ApiError;
+use crate::client_addr::{ClientAddr, KnownMember};
+use crate::client_queue::ClientQueues;
 use crate::config::Limits;
 use connections::Origin;
 
 const MINUTE: Duration = Duration::from_secs(60);
-/// Steps of members' own transactions per minute, for all clients together. Group creation has a separate limit of this
-/// size.
-const TRANSACTIONS: NonZeroU32 = NonZeroU32::new(60).unwrap();
-/// The same, for one address.
-const OWN_TRANSACTIONS: NonZeroU32 = NonZeroU32::new(20).unwrap();
 /// The timeout for queueing and handling a request. A database write that has begun still completes.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -54,9 +48,13 @@ const MEMBERS_SHARE: NonZeroU32 = NonZeroU32::new(10).unwrap();
 /// How many times longer a file upload may take to arrive than another body.
 const UPLOAD_TIMEOUT_FACTOR: u32 = 6;
 
+/// A request extension that raises the body limit to this many bytes, because a signed-in member is uploading a file.
+#[derive(Debug, Clone, Copy)]
+pub struct BodyLimit(pub usize);
+
 /// The state of all rate limits. Clones share it.
 #[derive(Clone)]
-pub(crate) struct Limiter(Arc<Inner>);
+pub(super) struct Limiter(Arc<Inner>);
 
 struct Inner {
     limits: Limits,
@@ -66,13 +64,10 @@ struct Inner {
     /// `None` stands for all clients of a proxy that does not name them.
     chain_requests: KeyedLimit<Option<IpAddr>>,
     chain_queues: ClientQueues,
-    transactions: KeyedLimit<()>,
-    own_transactions: KeyedLimit<IpAddr>,
-    foundings: KeyedLimit<()>,
     metrics: Metrics,
 }
 
-/// The state for [`admit`]. Each interface has its own permits, so that slow pages or chain queries can't delay ballots.
+/// The state for [`admit`].
 #[derive(Clone)]
 pub(super) struct Interface {
     limiter: Limiter,
@@ -87,7 +82,7 @@ pub(super) struct Client(Option<IpAddr>);
 
 impl Limiter {
     /// Rejections are counted in `metrics`.
-    pub(crate) fn new(limits: Limits, metrics: Metrics) -> Self {
+    pub(super) fn new(limits: Limits, metrics: Metrics) -> Self {
         Self(Arc::new(Inner {
             addresses: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
             members: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
@@ -97,9 +92,6 @@ impl Limiter {
             ),
             chain_requests: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
             chain_queues: ClientQueues::default(),
-            transactions: KeyedLimit::new(TRANSACTIONS, MINUTE),
-            own_transactions: KeyedLimit::new(OWN_TRANSACTIONS, MINUTE),
-            foundings: KeyedLimit::new(TRANSACTIONS, MINUTE),
             limits,
             metrics,
         }))
@@ -120,9 +112,8 @@ impl Limiter {
         tls: Option<TlsAcceptor>,
         routes: Router,
         stop: CancellationToken,
-    ) -> std::io::Result<()> {
+    ) {
         connections::serve(listener, tls, routes, &self.0.limits, &self.0.metrics, stop).await;
-        Ok(())
     }
 
     /// Counts each entry of a batch as a request. [`admit`] has already counted the first.
@@ -167,22 +158,6 @@ impl Limiter {
             .after(wait)
     }
 
-    /// Counts a step that lets anyone cause a request to the node, so that jobs keep their share of the node.
-    pub(super) fn count_transaction(&self, from: Option<IpAddr>) -> Result<(), Problem> {
-        if let Some(from) = from {
-            self.0
-                .own_transactions
-                .take(&from, 1)
-                .map_err(|_| self.busy())?;
-        }
-        self.0.transactions.take(&(), 1).map_err(|_| self.busy())
-    }
-
-    /// Counts a step of creating a group. The limit is separate, so that strangers can't crowd out founders.
-    pub(super) fn count_founding(&self) -> Result<(), Problem> {
-        self.0.foundings.take(&(), 1).map_err(|_| self.busy())
-    }
-
     fn refuse(&self, code: Code, detail: Detail) -> Problem {
         self.0.metrics.refused(code.label());
         Problem::new(code, detail)
@@ -200,11 +175,6 @@ impl Limiter {
         let time_limit = time_limit.as_secs();
         let detail = detail!("body-too-slow", seconds = time_limit);
         self.refuse(Code::TooSlow, detail).with("limit", time_limit)
-    }
-
-    fn busy(&self) -> Problem {
-        let detail = detail!("relayer-busy");
-        self.refuse(Code::Busy, detail).after(TIMEOUT)
     }
 }
 
@@ -229,13 +199,13 @@ pub(super) async fn admit(
         None => limiter.count(client, 1)?,
     }
     let (mut limit, mut time_limit) = (max_body, inner.limits.client_timeout);
-    if let Some(&folkmoot_pages::Upload(bytes)) = request.extensions().get() {
+    if let Some(&BodyLimit(bytes)) = request.extensions().get() {
         (limit, time_limit) = (bytes, time_limit.saturating_mul(UPLOAD_TIMEOUT_FACTOR));
         DefaultBodyLimit::max(limit).apply(&mut request);
     }
     let (mut head, body) = request.into_parts();
     head.extensions.insert(client);
-    head.extensions.insert(folkmoot_pages::ClientAddr(client.0));
+    head.extensions.insert(ClientAddr(client.0));
     let body = Bytes::from_request(Request::from_parts(head.clone(), body), &());
     let body = timeout(time_limit, body).await;
     let body = body.map_err(|_| limiter.too_slow(time_limit))?;
@@ -245,7 +215,9 @@ pub(super) async fn admit(
         let _permit = permits.acquire().await;
         next.run(Request::from_parts(head, Body::from(body))).await
     };
-    Ok(timeout(TIMEOUT, work).await.map_err(|_| limiter.busy())?)
+    Ok(timeout(TIMEOUT, work)
+        .await
+        .map_err(|_| problems::busy(&inner.metrics))?)
 }
 
 /// Adds `Retry-After` to a 429 whose limit doesn't say when it ends.

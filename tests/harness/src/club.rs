@@ -3,12 +3,12 @@
 //! Its first person is the founder, treasurer and secretary. Its second has no office, and its third is the chair.
 //! [`NewClub`] describes it. With a browser, `create` it, have the others `join`, and have everybody `confirm_officers`.
 
-#[cfg(feature = "relayer")]
+#[cfg(feature = "site")]
 mod steps;
 
 use std::collections::BTreeMap;
 
-#[cfg(feature = "relayer")]
+#[cfg(feature = "site")]
 pub use self::steps::{confirm_officers, join, link_in, mail_invitations, open_invitation};
 use crate::keys::key_of;
 

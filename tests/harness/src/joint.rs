@@ -2,21 +2,22 @@
 
 use std::sync::Arc;
 
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::{Faults, NoFaults};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
-use harness::builders::{charter, member, signer};
-use harness::world::{DAY, World};
+use folkmoot_server::Relayer;
+
+use crate::builders::{charter, member, signer};
+use crate::world::{DAY, World};
 
 /// The groups `north` and `south`, which hold the two seats of `joint`.
 ///
 /// North has Ann, with a Cosmos account, and Eve, Eli and Eno, with Ethereum wallets. South likewise has Bob, and Sam,
 /// Sue and Sid.
-pub struct Venture {
+pub struct JointGroup {
     pub world: World,
     pub north: String,
     pub south: String,
@@ -34,7 +35,7 @@ const NAMES: [&str; 8] = [
     "caterer",
 ];
 
-impl Venture {
+impl JointGroup {
     pub async fn new() -> Self {
         Self::by(charter(3), charter(3), charter(7)).await
     }
@@ -56,20 +57,20 @@ impl Venture {
         };
         let seats = vec![group("north", &north), group("south", &south)];
         let joint = world.create_group("joint", joint, seats).await;
-        let venture = Self {
+        let groups = Self {
             world,
             north,
             south,
             joint,
         };
-        venture
-            .link("Ann", ["Eve", "Eli", "Eno"], &venture.north)
+        groups
+            .link("Ann", ["Eve", "Eli", "Eno"], &groups.north)
             .await;
-        venture
-            .link("Bob", ["Sam", "Sue", "Sid"], &venture.south)
+        groups
+            .link("Bob", ["Sam", "Sue", "Sid"], &groups.south)
             .await;
-        venture.world.contribute(&venture.joint, 10_000).await;
-        venture
+        groups.world.contribute(&groups.joint, 10_000).await;
+        groups
     }
 
     /// Has `group` pass and execute a proposal to join the joint group.
@@ -92,11 +93,11 @@ impl Venture {
     }
 
     /// Starts a relayer for all three groups.
-    pub async fn relay(&self) -> Relay {
+    pub async fn relay(&self) -> Relayer {
         self.relay_with("relay.db", Arc::new(NoFaults)).await
     }
 
-    pub async fn relay_with(&self, database: &str, faults: Arc<dyn Faults>) -> Relay {
+    pub async fn relay_with(&self, database: &str, faults: Arc<dyn Faults>) -> Relayer {
         self.world
             .relay_with(database, &self.groups(), faults)
             .await

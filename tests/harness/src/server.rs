@@ -3,7 +3,7 @@
 //! [`Server::start`] runs a binary. `Server::in_process` runs the site in the test's own process, so that the test can
 //! set its clock.
 
-#[cfg(feature = "relayer")]
+#[cfg(feature = "site")]
 mod in_process;
 
 use std::fs::{self, File};
@@ -26,7 +26,7 @@ pub struct Server {
     /// The line that `folkmoot serve --json` printed. It is null for a site in this process.
     pub started: Value,
     process: Option<Daemon>,
-    #[cfg(feature = "relayer")]
+    #[cfg(feature = "site")]
     _thread: Option<in_process::SiteThread>,
 }
 
@@ -76,7 +76,7 @@ impl Server {
             addresses: Addresses::read(home),
             started,
             process: Some(process),
-            #[cfg(feature = "relayer")]
+            #[cfg(feature = "site")]
             _thread: None,
         }
     }

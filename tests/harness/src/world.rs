@@ -1,7 +1,7 @@
 //! The main test harness: an embedded chain, and helpers to create groups, vote and run relayers.
 //!
 //! A typical test calls `World::with`, creates a group with `create_group`, and starts a relayer with `relay`. It then acts
-//! with `propose`, `vote` or `cast`, and awaits `Relay::settle` before checking the result.
+//! with `propose`, `vote` or `cast`, and awaits `Relayer::settle` before checking the result.
 //!
 //! People are identified by name (see `builders.rs`). The account `founder` creates and funds groups, `<name>'s relayer`
 //! signs for the group `<name>`, and `carrier` signs for all other groups.
@@ -9,7 +9,8 @@
 //! There are two manual clocks: `advance` moves the chain's, and `clock.advance` moves the relayers'.
 
 mod chain;
-#[cfg(feature = "relayer")]
+#[cfg(feature = "site")]
+mod daemon;
 mod relayer;
 mod saved;
 

@@ -1,23 +1,23 @@
-//! Runs the engine alone, without the web app or a configuration file. It follows one group, and casts the group's
-//! upstream vote once its members have decided.
+//! Runs a relayer without the web app or a configuration file. It takes the ballots of one group's members over HTTP,
+//! and casts the group's upstream vote once they have decided. Its log names the address of its REST API.
 //!
 //! ```text
-//! FOLKMOOT_MNEMONIC='…' cargo run --package folkmoot-engine --example roll_up -- NODE GROUP GAS_PRICE
+//! FOLKMOOT_MNEMONIC='…' cargo run --package folkmoot-server --example roll_up -- NODE GROUP GAS_PRICE
 //! ```
 //!
 //! The mnemonic belongs to one of the group's own accounts. Set `FOLKMOOT_MNEMONIC_PATH` if that isn't the mnemonic's
 //! first account. The account signs the transaction and pays its fee, and the contract computes the vote.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::env;
+use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, bail};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::{COSMOS_PATH, GasPrice, LocalSigner, Signer};
 use folkmoot_engine::faults::NoFaults;
-use folkmoot_engine::{Engine, Fees, Handle, PeerAddresses, Settings, SigningKeys, TaskGroup};
+use folkmoot_engine::{Fees, Settings, Signers};
+use folkmoot_server::{Config, Relayer};
 use folkmoot_store::Source;
 
 #[tokio::main]
@@ -32,48 +32,28 @@ async fn main() -> Result<()> {
     let account = LocalSigner::from_mnemonic_at(&mnemonic.into(), &path)?;
 
     tracing_subscriber::fmt().init();
-    let (_engine, tasks) = start(node, group, gas_price, account, Arc::new(SystemClock)).await?;
-    tasks.run().await.map_err(|reason| anyhow!(reason))
+    let (database, clock) = ("roll_up.sqlite".into(), Arc::new(SystemClock));
+    let relayer = start(node, group, gas_price, account, database, clock).await?;
+    Ok(relayer.ended().await?)
 }
 
-/// Starts the engine's tasks, which run until the handle's stop token is cancelled.
+/// Starts the relayer, which keeps the ballots that it has accepted in `database`.
 pub(crate) async fn start(
     node: &str,
     group: &str,
     gas_price: GasPrice,
     account: LocalSigner,
+    database: PathBuf,
     clock: Arc<dyn Clock>,
-) -> Result<(Handle, TaskGroup)> {
+) -> Result<Relayer> {
     let (prefix, _) =
         bech32::decode(group).with_context(|| format!("{group} is not a group's address"))?;
-    let settings = Settings {
-        nodes: vec![node.to_owned()],
-        requests_per_second: None,
-        chain_id: None,
-        prefix: prefix.to_string(),
-        fees: Fees::at(gas_price),
-        gas_percent: 150,
-        // The contracts' state says which jobs are due, so a restart with an empty database loses none.
-        database: Source::Memory,
-        poll_interval: Duration::from_secs(1),
-        websocket: false,
-        start_height: None,
-        peers: PeerAddresses::default(),
-        skip: BTreeSet::new(),
-        dropped: BTreeSet::new(),
-        proposal_id: |group, number| format!("{group}/{number}"),
-    };
+    let (fees, database) = (Fees::at(gas_price), Source::File(database));
+    let config = Config::new(Settings::new(node, prefix.as_str(), fees, database));
     let account: Arc<dyn Signer> = Arc::new(account);
-    let keys = SigningKeys {
-        groups: BTreeMap::from([(group.to_owned(), Arc::clone(&account))]),
-        // The carrier sends the messages that anyone may send, such as the joint group's fan-out.
-        carrier: Some(account),
-        former: Vec::new(),
-    };
-
-    let engine = Engine::open(&settings, keys, clock, Arc::new(NoFaults)).await?;
-    let handle = engine.handle();
-    let mut tasks = TaskGroup::new(handle.stop_token());
-    engine.spawn(&mut tasks);
-    Ok((handle, tasks))
+    // The carrier sends the messages that anyone may send, such as the joint group's fan-out.
+    let signers = Signers::default()
+        .with_group(group, Arc::clone(&account))
+        .with_carrier(account);
+    Ok(folkmoot_server::start(&config, signers, clock, Arc::new(NoFaults)).await?)
 }

@@ -1,5 +1,7 @@
 //! Helpers that act directly on the chain: time, rollbacks, accounts, groups and votes.
 
+use std::collections::BTreeMap;
+
 use cosmos_sdk_proto::cosmos::base::query::v1beta1::PageRequest;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{
     BasicAllowance, MsgGrantAllowance, MsgRevokeAllowance,
@@ -27,6 +29,33 @@ use crate::builders::{DENOM, ethereum};
 impl World {
     pub fn address(&self, name: &str) -> String {
         self.writers[name].address().to_owned()
+    }
+
+    /// Counts the events on the chain, by kind, contract, proposal or mirror, and seat.
+    pub async fn event_counts(&self) -> BTreeMap<String, u32> {
+        let mut found = BTreeMap::new();
+        let height = self.client.status().await.unwrap().height;
+        for height in 1..=height {
+            let block = self.client.block(height).await.unwrap().unwrap();
+            for event in block
+                .txs
+                .iter()
+                .filter(|tx| tx.code == 0)
+                .flat_map(|tx| &tx.events)
+            {
+                let part = |key| event.attribute(key).unwrap_or_default();
+                let about = format!(
+                    "{} {} {}{} {}",
+                    event.kind,
+                    part("_contract_address"),
+                    part("mirror"),
+                    part("proposal"),
+                    part("seat")
+                );
+                *found.entry(about).or_default() += 1;
+            }
+        }
+        found
     }
 
     pub async fn set_gas_price(&self, price: &str) {

@@ -1,34 +1,44 @@
 //! Helpers that start relayers and call their REST API.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_engine::faults::{Faults, NoFaults};
+use folkmoot_engine::{Fees, Settings, Signers};
 use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_server::{Config, Relayer, start};
+use folkmoot_store::Source;
 use serde_json::Value;
 
 use super::World;
 use crate::builders::{DENOM, account};
 
+pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(10);
+
+pub(super) fn no_fees() -> Fees {
+    Fees::at(format!("0{DENOM}").parse().unwrap())
+}
+
 impl World {
-    /// Returns a relayer configuration whose database is in the world's folder.
-    pub fn config(&self, database: &str) -> Config {
-        let nodes = [self.chain.rpc_url()];
-        let fees = Fees::at(format!("0{DENOM}").parse().unwrap());
-        Config {
+    /// Returns the path of a file in the world's folder.
+    pub fn file(&self, name: &str) -> PathBuf {
+        self.folder.path().join(name)
+    }
+
+    /// Returns the settings of a relayer whose database is in the world's folder.
+    pub fn relayer_config(&self, database: &str) -> Config {
+        let database = Source::File(self.file(database));
+        Config::new(Settings {
             chain_id: Some(self.chain.chain_id().to_owned()),
-            database: self.folder.path().join(database),
-            poll_interval: Duration::from_millis(10),
-            websocket: false,
-            ..Config::inside(&nodes, self.folder.path(), fees).unwrap()
-        }
+            poll_interval: POLL_INTERVAL,
+            ..Settings::new(&self.chain.rpc_url(), "wasm", no_fees(), database)
+        })
     }
 
     /// Starts a relayer for `groups`, given as names and addresses. It signs for other groups with the carrier's
     /// account.
-    pub async fn relay(&self, groups: &[(&str, &str)]) -> Relay {
+    pub async fn relay(&self, groups: &[(&str, &str)]) -> Relayer {
         self.relay_with("relay.db", groups, Arc::new(NoFaults))
             .await
     }
@@ -38,14 +48,20 @@ impl World {
         database: &str,
         groups: &[(&str, &str)],
         faults: Arc<dyn Faults>,
-    ) -> Relay {
-        let config = self.config(database);
-        self.start_relay(&config, groups, faults).await
+    ) -> Relayer {
+        let config = self.relayer_config(database);
+        let starting = start(&config, Self::signers(groups), self.clock.clone(), faults);
+        starting.await.unwrap()
     }
 
-    /// Like `relay`, but with the given configuration.
-    pub async fn relay_from(&self, config: &Config, groups: &[(&str, &str)]) -> Relay {
-        self.start_relay(config, groups, Arc::new(NoFaults)).await
+    /// Like `relay`, but with the given settings.
+    pub async fn relayer_from(&self, config: &Config, groups: &[(&str, &str)]) -> Relayer {
+        self.relayer_signing(config, Self::signers(groups)).await
+    }
+
+    pub async fn relayer_signing(&self, config: &Config, signers: Signers) -> Relayer {
+        let starting = start(config, signers, self.clock.clone(), Arc::new(NoFaults));
+        starting.await.unwrap()
     }
 
     /// Returns the keys of the carrier and of `groups`, which are given as names and addresses.
@@ -58,24 +74,6 @@ impl World {
         signers
     }
 
-    async fn start_relay(
-        &self,
-        config: &Config,
-        groups: &[(&str, &str)],
-        faults: Arc<dyn Faults>,
-    ) -> Relay {
-        start(
-            config,
-            Self::signers(groups),
-            Environment {
-                faults,
-                ..Environment::new(self.clock.clone())
-            },
-        )
-        .await
-        .unwrap()
-    }
-
     /// Returns whether any file in the world's folder contains `text`.
     pub fn has_on_disk(&self, text: &str) -> bool {
         let files = std::fs::read_dir(self.folder.path()).unwrap();
@@ -86,17 +84,17 @@ impl World {
     }
 
     /// Waits until the relayer reports that it is ready.
-    pub async fn ready(&self, relay: &Relay) {
+    pub async fn ready(&self, relay: &Relayer) {
         self.probe(relay, 200).await;
     }
 
     /// Waits until the relayer reports that it is not ready, and returns the reasons.
-    pub async fn not_ready(&self, relay: &Relay) -> Value {
+    pub async fn not_ready(&self, relay: &Relayer) -> Value {
         self.probe(relay, 503).await
     }
 
     /// Polls `/readyz` until it has the expected status. The relayer only rereads the chain when its clock allows.
-    async fn probe(&self, relay: &Relay, expected: u16) -> Value {
+    async fn probe(&self, relay: &Relayer, expected: u16) -> Value {
         let mut last = Value::Null;
         for _ in 0..1_000 {
             let (status, answer) = self.get(relay, "/readyz").await;
@@ -111,7 +109,7 @@ impl World {
     /// Posts one ballot or a batch to the relayer. Returns the status and the body.
     pub async fn submit(
         &self,
-        relay: &Relay,
+        relay: &Relayer,
         group: &str,
         proposal: ProposalId,
         body: &Value,
@@ -120,7 +118,7 @@ impl World {
         self.post(relay, &path, body).await
     }
 
-    pub async fn post(&self, relay: &Relay, path: &str, body: &Value) -> (u16, Value) {
+    pub async fn post(&self, relay: &Relayer, path: &str, body: &Value) -> (u16, Value) {
         let url = format!("{}{path}", relay.api_url());
         let answer = self.http.post(url).json(body).send().await.unwrap();
         let status = answer.status().as_u16();
@@ -130,7 +128,7 @@ impl World {
     /// Requests the data that a wallet must sign to vote.
     pub async fn ballot_form(
         &self,
-        relay: &Relay,
+        relay: &Relayer,
         group: &str,
         proposal: ProposalId,
         wanted: &Value,
@@ -140,7 +138,7 @@ impl World {
     }
 
     /// Sends a GET to the public port if the path starts with `/api/`, and otherwise to the admin port.
-    pub async fn get(&self, relay: &Relay, path: &str) -> (u16, Value) {
+    pub async fn get(&self, relay: &Relayer, path: &str) -> (u16, Value) {
         let url = if path.starts_with("/api/") {
             relay.api_url()
         } else {
@@ -153,7 +151,7 @@ impl World {
     }
 
     /// Scrapes the metrics, and returns the value of a series such as `height` or `spendable{group="…"}`.
-    pub async fn metric(&self, relay: &Relay, series: &str) -> Option<f64> {
+    pub async fn metric(&self, relay: &Relayer, series: &str) -> Option<f64> {
         let url = format!("{}/metrics", relay.admin_url());
         let answer = self.http.get(url).send().await.unwrap();
         let text = answer.text().await.unwrap();
@@ -165,7 +163,7 @@ impl World {
     /// Signs a ballot, submits it to the relayer, and returns the receipt's id.
     pub async fn cast(
         &self,
-        relay: &Relay,
+        relay: &Relayer,
         by: &str,
         group: &str,
         proposal: ProposalId,
@@ -178,7 +176,7 @@ impl World {
         answer["receipt"].as_str().unwrap().to_owned()
     }
 
-    pub async fn receipt(&self, relay: &Relay, receipt: &str) -> Value {
+    pub async fn receipt(&self, relay: &Relayer, receipt: &str) -> Value {
         let (status, answer) = self
             .get(relay, &format!("/api/v1/receipts/{receipt}"))
             .await;
@@ -200,7 +198,7 @@ impl World {
     }
 
     /// Waits until a receipt has left the state `received`, and returns it.
-    pub async fn final_receipt(&self, relay: &Relay, receipt: &str) -> Value {
+    pub async fn final_receipt(&self, relay: &Relayer, receipt: &str) -> Value {
         let has_ended = async || self.receipt(relay, receipt).await["state"] != "received";
         self.until("a receipt ends", has_ended).await;
         self.receipt(relay, receipt).await

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Method;
-use folkmoot_daemon::config::GroupSize;
+use folkmoot_engine::GroupSize;
 use folkmoot_journal::{NewsKind, PrivateTexts, Record};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use harness::world::DAY;
@@ -203,12 +203,12 @@ async fn the_journals_queries_for_a_ballot_do_not_grow_with_the_turnout() {
 
 /// Starts a relayer whose daily budget pays for only a few ballots.
 async fn limit_budget(coop: &mut Cooperative) {
-    let mut config = coop.world.config("paying.db");
-    config.fees.gas_price = "0.01ustake".parse().unwrap();
-    config.fees.budget = Some(60_000);
+    let mut config = coop.world.relayer_config("paying.db");
+    config.engine.fees.gas_price = "0.01ustake".parse().unwrap();
+    config.engine.fees.budget = Some(60_000);
     coop.relay = coop
         .world
-        .relay_from(&config, &[("shop", &coop.group)])
+        .relayer_from(&config, &[("shop", &coop.group)])
         .await;
     coop.relay.settle().await.unwrap();
 }
@@ -256,7 +256,7 @@ async fn goal_a_thousand_members_vote_in_secret_on_the_last_day() {
         members: MEMBERS,
         partners: 0,
     };
-    config.fees.sizes.insert(coop.group.clone(), size);
+    config.engine.fees.sizes.insert(coop.group.clone(), size);
     coop.relay = settled_relay(&coop.world, &config, &[("shop", &coop.group)]).await;
     let account = coop.world.address("shop's relayer");
     let before = coop.world.balance(&account).await;
@@ -269,7 +269,7 @@ async fn goal_a_thousand_members_vote_in_secret_on_the_last_day() {
     coop.advance(HOUR).await;
     let counted = coop.proposal(id).await.box_ballots().len();
     let spent = before - coop.world.balance(&account).await;
-    let budget = config.fees.budget_of(&coop.group);
+    let budget = config.engine.fees.budget_of(&coop.group);
     println!("{counted} of {MEMBERS} secret ballots counted, for {spent} of a budget of {budget}");
     assert!(counted == MEMBERS as usize && spent <= budget);
 }

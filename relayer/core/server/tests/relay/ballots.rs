@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{Api, Binary};
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::NoFaults;
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::{ExecuteMsg, SignedBallot, WalletSignature};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{BallotFields, Choice, ProofError, ProposalId, ethereum_address, is_low_s};
+use folkmoot_server::Relayer;
 use folkmoot_store::BallotState;
 use folkmoot_wallets::{SignatureError, check_signature};
 use harness::builders::{charter, ethereum, member, signer};
@@ -35,7 +35,7 @@ pub async fn group(revoting: bool) -> (World, String, ProposalId) {
     (world, north, id)
 }
 
-pub async fn kept(relay: &Relay) -> u64 {
+pub async fn kept(relay: &Relayer) -> u64 {
     let store = relay.store();
     let mut store = store.begin().await.unwrap();
     let mut all = 0;
@@ -399,7 +399,7 @@ fn malleable(signature: &[u8]) -> Binary {
 /// Votes as a web page does: fetches the data to sign, signs it and submits the ballot.
 async fn vote_by_form(
     world: &World,
-    relay: &Relay,
+    relay: &Relayer,
     (group, id): (&str, ProposalId),
     choice: Choice,
 ) -> String {

@@ -8,19 +8,19 @@
 
 use std::num::NonZeroU32;
 
-use folkmoot_daemon::config::{Config, Fees, GroupSize};
-use folkmoot_daemon::relay::Relay;
+use folkmoot_engine::{Fees, GroupSize};
 use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::{ExecuteMsg, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Choice, ProposalId, ReviewMode, Seconds, Status};
+use folkmoot_server::{Config, Relayer};
 use harness::builders::{charter, member, signer};
+use harness::oversight::Oversight;
 use harness::world::{DAY, World};
 use serde_json::{Value, json};
 
 use super::orders::offer_proposal;
-use super::oversight::Oversight;
 
 pub const HOUR: u64 = 3_600;
 const LEAD_TIME: Seconds = Seconds(3 * DAY);
@@ -30,8 +30,8 @@ const SMALL_BUDGET: u128 = 2_000_000;
 /// Makes the chain charge the default gas price, and returns a configuration that pays it.
 pub async fn paying_config(world: &World, budget: Option<u128>) -> Config {
     world.set_gas_price("0.025").await;
-    let mut config = world.config("paying.db");
-    config.fees = Fees {
+    let mut config = world.relayer_config("paying.db");
+    config.engine.fees = Fees {
         budget,
         ..Fees::at("0.025ustake".parse().unwrap())
     };
@@ -40,8 +40,8 @@ pub async fn paying_config(world: &World, budget: Option<u128>) -> Config {
     config
 }
 
-pub async fn settled_relay(world: &World, config: &Config, groups: &[(&str, &str)]) -> Relay {
-    let relay = world.relay_from(config, groups).await;
+pub async fn settled_relay(world: &World, config: &Config, groups: &[(&str, &str)]) -> Relayer {
+    let relay = world.relayer_from(config, groups).await;
     relay.settle().await.unwrap();
     relay
 }
@@ -49,7 +49,7 @@ pub async fn settled_relay(world: &World, config: &Config, groups: &[(&str, &str
 /// Submits a member's yes. Returns the relayer's status and answer.
 pub async fn offer_ballot(
     world: &World,
-    relay: &Relay,
+    relay: &Relayer,
     by: &str,
     group: &str,
     id: ProposalId,
@@ -155,7 +155,7 @@ async fn everybody_votes_on_the_last_day(members: u32, budget: Option<u128>) {
         members,
         partners: 0,
     };
-    config.fees.sizes.insert(club.clone(), size);
+    config.engine.fees.sizes.insert(club.clone(), size);
     let before = balance_of(&world, &["club's relayer"]).await;
     let relay = settled_relay(&world, &config, &[("club", &club)]).await;
     for number in 0..members {
@@ -169,7 +169,7 @@ async fn everybody_votes_on_the_last_day(members: u32, budget: Option<u128>) {
     relay.settle().await.unwrap();
     let counted = world.proposal(&club, id).await.tally.seats.yes;
     let spent = before - balance_of(&world, &["club's relayer"]).await;
-    let budget = config.fees.budget_of(&club);
+    let budget = config.engine.fees.budget_of(&club);
     println!("{counted} of {members} ballots counted, for {spent} of a budget of {budget}");
     assert!(counted == u128::from(members) && spent <= budget);
 }
@@ -211,7 +211,7 @@ async fn each_motion_reaches_every_partner(
         members: 0,
         partners,
     };
-    config.fees.sizes.insert(joint.clone(), size);
+    config.engine.fees.sizes.insert(joint.clone(), size);
     let payers = ["joint's relayer", "carrier"];
     let before = balance_of(&world, &payers).await;
     let relay = settled_relay(&world, &config, &[("joint", &joint)]).await;
@@ -234,7 +234,7 @@ async fn each_motion_reaches_every_partner(
         );
     }
     let spent = before - balance_of(&world, &payers).await;
-    let budget = config.fees.budget_of(&joint);
+    let budget = config.engine.fees.budget_of(&joint);
     println!("{opened} motions put to {partners} partners, for {spent} of a budget of {budget}");
     assert!(spent <= budget);
     accepted

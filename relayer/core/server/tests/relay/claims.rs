@@ -2,11 +2,11 @@
 
 use cosmwasm_std::coin;
 use folkmoot_chain::execute;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{CharterSpec, Proposers};
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::{Choice, ProposalId, SeatId};
+use folkmoot_server::Relayer;
 use harness::builders::{DENOM, charter, member, signer};
 use harness::world::{DAY, World};
 
@@ -14,7 +14,7 @@ use harness::world::{DAY, World};
 struct Club {
     world: World,
     group: String,
-    relay: Relay,
+    relay: Relayer,
 }
 
 impl Club {

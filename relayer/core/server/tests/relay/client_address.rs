@@ -1,8 +1,8 @@
 //! Finding a client's address behind proxies.
 
 use axum::http::{HeaderMap, HeaderValue};
-use folkmoot_daemon::config::{Limits, ProxyHeader};
-use folkmoot_daemon::internal::client;
+use folkmoot_server::internal::client;
+use folkmoot_server::{Limits, ProxyHeader};
 
 fn asks(from: &str, header: ProxyHeader, lines: &[(&'static str, &str)]) -> Option<String> {
     let limits = Limits {

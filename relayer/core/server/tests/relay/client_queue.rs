@@ -2,8 +2,9 @@
 
 use std::net::IpAddr;
 
-use folkmoot_pages::internal::MAX_QUEUED;
-use folkmoot_pages::{ClientQueues, KnownMember};
+use folkmoot_detail::Detail;
+use folkmoot_server::internal::MAX_QUEUED;
+use folkmoot_server::{ClientQueues, KnownMember};
 use futures::FutureExt;
 
 #[test]
@@ -17,7 +18,7 @@ fn an_address_waits_only_for_itself_and_is_refused_when_its_queue_is_full() {
         .collect();
     assert!(waiting.iter_mut().all(|one| one.now_or_never().is_none()));
     assert_eq!(
-        enter(flooder).unwrap().unwrap_err().to_string(),
+        Detail::from(enter(flooder).unwrap().unwrap_err()),
         "192.0.2.1 has 100 requests waiting, which is the limit"
     );
     assert!(enter(member).unwrap().is_ok());

@@ -2,20 +2,19 @@
 
 use std::sync::Arc;
 
-use folkmoot_daemon::relay::Relay;
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Choice, Outcome, Seconds, Signal, Status, UpstreamBallot};
+use folkmoot_server::Relayer;
 use folkmoot_store::{Job, JobFilter, JobState, PageRequest};
 use harness::builders::{account, charter, member, spend};
+use harness::joint::JointGroup;
 use harness::world::{DAY, World};
 use serde_json::json;
 
-use super::venture::Venture;
-
 #[tokio::test]
 async fn a_joint_decision_goes_from_fan_out_to_payment() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, joint) = (&venture.world, &venture.joint);
     let relay = venture.relay().await;
     let caterer = world.address("caterer");
@@ -60,7 +59,7 @@ async fn a_joint_decision_goes_from_fan_out_to_payment() {
 
 #[tokio::test]
 async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
     let id = venture.propose(vec![]).await;
@@ -116,7 +115,7 @@ async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
     }
 }
 
-pub(super) async fn roll_ups(relay: &Relay) -> Vec<Job> {
+pub(super) async fn roll_ups(relay: &Relayer) -> Vec<Job> {
     let filter = JobFilter {
         kind: Some("roll_up".to_owned()),
         ..JobFilter::default()
@@ -128,7 +127,7 @@ pub(super) async fn roll_ups(relay: &Relay) -> Vec<Job> {
     page.unwrap().items
 }
 
-fn assert_roll_ups_counted(relay: &Relay, count: u32) {
+fn assert_roll_ups_counted(relay: &Relayer, count: u32) {
     let metrics = relay.metrics().text().unwrap();
     for name in [
         "duties_done_total{kind=\"roll_up\"}",
@@ -142,7 +141,7 @@ fn assert_roll_ups_counted(relay: &Relay, count: u32) {
 
 #[tokio::test]
 async fn a_silent_group_is_reported_as_not_cast_at_its_own_deadline() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
     let id = venture.propose(vec![]).await;
@@ -165,7 +164,7 @@ async fn a_silent_group_is_reported_as_not_cast_at_its_own_deadline() {
 
 #[tokio::test]
 async fn a_vote_that_comes_too_late_is_still_on_record() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
     let id = venture.propose(vec![]).await;
@@ -193,7 +192,7 @@ async fn a_vote_that_comes_too_late_is_still_on_record() {
 
 #[tokio::test]
 async fn an_execution_that_failed_is_tried_again_once_the_coins_are_there() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
     let caterer = world.address("caterer");
@@ -241,7 +240,7 @@ async fn a_delayed_decision_is_executed_after_its_delay() {
 
 #[tokio::test]
 async fn the_carrier_performs_only_permissionless_jobs_for_neighbours() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = world.relay(&[("north", &venture.north)]).await;
     relay.settle().await.unwrap();
@@ -272,7 +271,7 @@ async fn the_carrier_performs_only_permissionless_jobs_for_neighbours() {
 
 #[tokio::test]
 async fn a_group_is_followed_from_the_moment_an_account_signs_for_it() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = world.relay(&[]).await;
     let id = venture.propose(vec![]).await;

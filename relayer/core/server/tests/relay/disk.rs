@@ -6,15 +6,16 @@ use std::time::Duration;
 
 use faults::Disk;
 use folkmoot_chain::clock::Clock;
-use folkmoot_daemon::relay::{Environment, Signers, start};
+use folkmoot_engine::Signers;
 use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::Choice;
+use folkmoot_server::start;
 use harness::builders::{account, charter, member, signer};
+use harness::joint::JointGroup;
 use harness::world::{DAY, World};
 use serde_json::Value;
 
 use super::polling::{eventually, pause};
-use super::venture::Venture;
 
 /// Longer than the scheduler's delay between retries.
 const RETRY_DELAY: Duration = Duration::from_secs(60);
@@ -37,7 +38,7 @@ fn disk(folder: &Path) -> Option<Disk> {
 
 #[tokio::test]
 async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let Some(disk) = disk(world.folder.path()) else {
         return;
@@ -119,11 +120,12 @@ async fn a_second_relayer_reports_which_process_holds_the_database() {
         .await;
     let relay = world.relay(&[("north", &north)]).await;
     let signers = Signers::default().with_carrier(Arc::new(account("carrier")));
-    let config = world.config("relay.db");
+    let config = world.relayer_config("relay.db");
     let second = start(
         &config,
         signers.clone(),
-        Environment::new(world.clock.clone()),
+        world.clock.clone(),
+        Arc::new(NoFaults),
     )
     .await;
     let error = second.unwrap_err().to_string();
@@ -133,9 +135,7 @@ async fn a_second_relayer_reports_which_process_holds_the_database() {
         "{error}"
     );
     relay.stop().await.unwrap();
-    start(&config, signers, Environment::new(world.clock.clone()))
-        .await
-        .unwrap();
+    world.relayer_signing(&config, signers).await;
 }
 
 #[tokio::test]

@@ -1,51 +1,47 @@
-//! Runs the engine's example on the embedded chain.
+//! Runs the example on the embedded chain.
 
 #[expect(dead_code, reason = "the test takes the place of `main`")]
-#[path = "../../../../core/engine/examples/roll_up.rs"]
-mod example;
+#[path = "../../examples/roll_up.rs"]
+mod roll_up;
 
-use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::Choice;
-use harness::builders::{DENOM, account, spend};
-
-use super::venture::Venture;
+use harness::builders::{DENOM, account, ethereum, spend};
+use harness::joint::JointGroup;
+use serde_json::json;
 
 #[tokio::test]
-async fn the_engine_alone_casts_a_groups_upstream_vote() {
-    let venture = Venture::new().await;
-    let world = &venture.world;
-    let node = world.chain.rpc_url();
+async fn the_example_takes_wallets_votes_over_http_and_casts_the_upstream_vote() {
+    let groups = JointGroup::new().await;
+    let JointGroup { world, north, .. } = &groups;
+    let (node, key) = (world.chain.rpc_url(), account("north's relayer"));
     let gas_price = format!("0{DENOM}").parse().unwrap();
-    let key = account("north's relayer");
-    let started = example::start(&node, &venture.north, gas_price, key, world.clock.clone());
-    let (engine, tasks) = started.await.unwrap();
+    let (database, clock) = (world.file("example.db"), world.clock.clone());
+    let starting = roll_up::start(&node, north, gas_price, key, database, clock);
+    let relay = starting.await.unwrap();
 
     let payment = spend(&world.address("caterer"), 400);
-    let joint = venture.propose(vec![payment]).await;
-    engine.settle().await.unwrap();
-    let mirror = venture.mirror(&venture.north, joint).await;
+    let joint = groups.propose(vec![payment]).await;
+    relay.settle().await.unwrap();
+    let mirror = groups.mirror(north, joint).await;
     assert!(mirror.roll_up.is_none());
 
-    let mut ballots = Vec::new();
-    for name in ["Eve", "Eli", "Eno"] {
-        let ballot = world.ballot(name, &venture.north, mirror.proposal, Choice::Yes);
-        ballots.push(ballot.await);
+    world.vote("Ann", north, mirror.proposal, Choice::Yes).await;
+    for name in ["Eve", "Eli"] {
+        let wanted = json!({ "wallet": ethereum(name).address(), "choice": "yes" });
+        let (status, form) = world
+            .ballot_form(&relay, north, mirror.proposal, &wanted)
+            .await;
+        assert_eq!(status, 200, "{form}");
+        let receipt = world
+            .cast(&relay, name, north, mirror.proposal, Choice::Yes)
+            .await;
+        let receipt = world.final_receipt(&relay, &receipt).await;
+        assert_eq!(receipt["state"], "carried", "{receipt}");
     }
-    let cast = ExecuteMsg::CastBallots {
-        proposal: mirror.proposal,
-        ballots,
-    };
-    world.call("founder", &venture.north, &cast).await.unwrap();
-    world
-        .vote("Ann", &venture.north, mirror.proposal, Choice::Yes)
-        .await;
-    engine.settle().await.unwrap();
+    relay.settle().await.unwrap();
 
-    let tally = world.proposal(&venture.joint, joint).await.tally;
+    let tally = world.proposal(&groups.joint, joint).await.tally;
     assert_eq!(tally.seats.yes, 1, "{tally:?}");
-    let mirror = venture.mirror(&venture.north, joint).await;
-    assert!(mirror.roll_up.is_some());
-
-    engine.stop_token().cancel();
-    tasks.run().await.unwrap();
+    assert!(groups.mirror(north, joint).await.roll_up.is_some());
+    relay.stop().await.unwrap();
 }

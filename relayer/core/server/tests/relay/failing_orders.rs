@@ -3,10 +3,9 @@
 use std::time::Duration;
 
 use faults::{Fault, Gate, Proxy, Rule};
-use folkmoot_daemon::config::Config;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::metrics::JobLabels;
 use folkmoot_group::msg::Text;
+use folkmoot_server::{Config, Relayer};
 use harness::builders::{charter, signer};
 use harness::world::World;
 use serde_json::json;
@@ -27,8 +26,8 @@ impl TwoGroups {
         let world =
             World::with(&["founder", "carrier", "north's relayer", "south's relayer"]).await;
         let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-        let mut config = world.config("relay.db");
-        config.nodes = vec![proxy.url()];
+        let mut config = world.relayer_config("relay.db");
+        config.engine.nodes = vec![proxy.url()];
         Self {
             north: world
                 .create_group("north", charter(3), vec![signer("Eve")])
@@ -42,14 +41,14 @@ impl TwoGroups {
         }
     }
 
-    async fn relay(&self) -> Relay {
+    async fn relay(&self) -> Relayer {
         let groups = [("north", self.north.as_str()), ("south", &self.south)];
-        let relay = self.world.relay_from(&self.config, &groups).await;
+        let relay = self.world.relayer_from(&self.config, &groups).await;
         relay.settle().await.unwrap();
         relay
     }
 
-    async fn order(&self, relay: &Relay, group: &str) -> String {
+    async fn order(&self, relay: &Relayer, group: &str) -> String {
         proposes(
             &self.world,
             relay,
@@ -61,7 +60,7 @@ impl TwoGroups {
     }
 
     /// Submits an order to `north` whose transaction is recorded, but never reaches the node. Returns the receipt.
-    async fn held_order(&self, relay: &Relay) -> String {
+    async fn held_order(&self, relay: &Relayer) -> String {
         let gate = Gate::default();
         let held = Rule::of(Fault::Held(gate.clone()));
         self.proxy.set(held.only(&["broadcast_tx_sync"]).times(1));
@@ -70,7 +69,7 @@ impl TwoGroups {
         receipt
     }
 
-    async fn assert_submitted(&self, relay: &Relay, receipt: &str) {
+    async fn assert_submitted(&self, relay: &Relayer, receipt: &str) {
         let found = self.world.final_receipt(relay, receipt).await;
         assert_eq!(found["state"], "carried", "{found}");
     }
@@ -79,7 +78,7 @@ impl TwoGroups {
 #[tokio::test]
 async fn an_order_that_needs_too_much_gas_is_refused_and_the_next_is_relayed() {
     let mut two = TwoGroups::new().await;
-    two.config.fees.max_gas = 600_000;
+    two.config.engine.fees.max_gas = 600_000;
     let relay = two.relay().await;
     let long = json!({ "title": "A book", "text": Text::Stored("word".repeat(5_000)) });
     let dear = proposes(&two.world, &relay, &two.north, "Eve", long).await;

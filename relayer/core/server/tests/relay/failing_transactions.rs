@@ -3,13 +3,12 @@
 use std::time::Duration;
 
 use folkmoot_chain::{Node, Signer};
-use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId, Status};
+use folkmoot_server::Relayer;
 use folkmoot_store::{JobFilter, JobState, PageRequest};
 use harness::builders::{account, charter, member, spend};
+use harness::joint::JointGroup;
 use harness::world::{DAY, GENESIS, World};
-
-use super::venture::Venture;
 
 const HOUR: u64 = 3_600;
 
@@ -33,7 +32,7 @@ impl Underfunded {
         Self { world, north, id }
     }
 
-    async fn relay(&self) -> Relay {
+    async fn relay(&self) -> Relayer {
         self.world.relay(&[("north", &self.north)]).await
     }
 
@@ -48,7 +47,7 @@ impl Underfunded {
 }
 
 /// Advances the chain's and the relayer's clocks, and runs the jobs that become due.
-async fn pass(world: &World, relay: &Relay, seconds: u64) {
+async fn pass(world: &World, relay: &Relayer, seconds: u64) {
     world.advance(seconds).await;
     world.clock.advance(Duration::from_secs(seconds));
     relay.settle().await.unwrap();
@@ -119,7 +118,7 @@ async fn a_neighbours_rejection_causes_no_paid_retries() {
     let mut ending = charter(3);
     ending.sunset = Some(GENESIS + 10 * DAY);
     ending.heir = Some(account("caterer").address("wasm").unwrap());
-    let venture = Venture::by(charter(3), ending, charter(7)).await;
+    let venture = JointGroup::by(charter(3), ending, charter(7)).await;
     let world = &venture.world;
     world.advance(10 * DAY).await;
     let relay = venture.relay().await;

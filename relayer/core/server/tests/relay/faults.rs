@@ -5,19 +5,21 @@ use std::time::Duration;
 
 use folkmoot_chain::Node;
 use folkmoot_chain::clock::SystemClock;
-use folkmoot_daemon::relay::{Environment, Signers, start};
+use folkmoot_engine::Signers;
+use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::{Choice, Status};
+use folkmoot_server::start;
 use folkmoot_store::{SqlStore, Store};
 use harness::builders::{account, charter, member, spend};
+use harness::joint::JointGroup;
 use harness::world::World;
 use tokio::sync::Semaphore;
 
 use super::receipts::Gate;
-use super::venture::Venture;
 
 #[tokio::test]
 async fn two_relayers_of_the_same_groups_do_everything_once() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let gate = Arc::new(Gate(Semaphore::new(Semaphore::MAX_PERMITS)));
     let one = venture.relay_with("one.db", gate.clone()).await;
@@ -70,7 +72,7 @@ async fn two_relayers_of_the_same_groups_do_everything_once() {
 
 #[tokio::test]
 async fn a_locked_database_is_waited_for() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
     relay.settle().await.unwrap();
@@ -99,9 +101,10 @@ async fn a_node_that_is_gone_is_waited_for() {
     let signers = Signers::default().with_group(&north, Arc::new(account("north's relayer")));
     let clock = Arc::new(SystemClock);
     let relay = start(
-        &world.config("relay.db"),
+        &world.relayer_config("relay.db"),
         signers.clone(),
-        Environment::new(clock.clone()),
+        clock.clone(),
+        Arc::new(NoFaults),
     )
     .await
     .unwrap();
@@ -119,9 +122,9 @@ async fn a_node_that_is_gone_is_waited_for() {
     // This time the node is already down when the relayer starts.
     let id = world.propose("Ann", &north, "Another", vec![]).await;
     world.vote("Ann", &north, id, Choice::Yes).await;
-    let config = world.config("relay.db");
+    let config = world.relayer_config("relay.db");
     let stopped = world.stopped().await;
-    let starting = start(&config, signers, Environment::new(clock));
+    let starting = start(&config, signers, clock, Arc::new(NoFaults));
     tokio::pin!(starting);
     tokio::select! {
         _ = &mut starting => panic!("it started without a node"),

@@ -3,113 +3,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use faults::{Fault, Gate, Proxy, Rule};
+use faults::{Fault, Gate, Rule};
 use folkmoot_chain::{Client, Node};
-use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
+use folkmoot_engine::Signers;
 use folkmoot_group::charter::{CharterSpec, Stage};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::{Holder, Wallet};
-use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, Seconds, Status};
-use harness::builders::{DAY, account, charter, ethereum, member, signer, spend};
-use harness::world::World;
-use serde_json::{Value, json};
+use folkmoot_rules::{Choice, Fallback, Resolving, Seconds, Status};
+use folkmoot_server::Relayer;
+use harness::builders::{DAY, account, charter, ethereum, member, spend};
+use harness::proxied::ProxiedChain;
 
-/// Longer than the first few retry delays after a failed read.
-const RETRY_DELAY: Duration = Duration::from_secs(60);
 /// Shorter than the timeout of a request, which would also end the wait.
 const STOP_LIMIT: Duration = Duration::from_secs(10);
-
-/// Two unrelated groups, on a chain behind a proxy that injects faults.
-pub struct ProxiedChain {
-    pub world: World,
-    pub proxy: Proxy,
-    pub north: String,
-    pub south: String,
-}
-
-impl ProxiedChain {
-    pub async fn new() -> Self {
-        let names = [
-            "founder",
-            "carrier",
-            "Ann",
-            "Bob",
-            "caterer",
-            "north's relayer",
-            "south's relayer",
-            "west's relayer",
-        ];
-        let world = World::with(&names).await;
-        let seats = vec![member("Ann"), signer("Eve"), signer("Eli")];
-        let north = world.create_group("north", charter(3), seats).await;
-        let south = world
-            .create_group("south", charter(3), vec![member("Bob")])
-            .await;
-        for group in [&north, &south] {
-            world.contribute(group, 10_000).await;
-        }
-        let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-        Self {
-            world,
-            proxy,
-            north,
-            south,
-        }
-    }
-
-    pub async fn relay(&self) -> Relay {
-        self.relay_at(&[&self.proxy.url()]).await
-    }
-
-    /// Starts a relayer for both groups that connects to these nodes.
-    async fn relay_at(&self, nodes: &[&str]) -> Relay {
-        let mut config = self.world.config("relay.db");
-        config.nodes = nodes.iter().map(|&node| node.to_owned()).collect();
-        let mut signers = Signers::default().with_carrier(Arc::new(account("carrier")));
-        for (name, group) in [("north", &self.north), ("south", &self.south)] {
-            let own = account(&format!("{name}'s relayer"));
-            signers = signers.with_group(group, Arc::new(own));
-        }
-        start(&config, signers, Environment::new(self.world.clock.clone()))
-            .await
-            .unwrap()
-    }
-
-    /// Has the members `by` pass a payment in `group`, without executing it.
-    pub async fn decided(&self, by: &[&str], group: &str) -> ProposalId {
-        let caterer = self.world.address("caterer");
-        let actions = vec![spend(&caterer, 500)];
-        let id = self.world.propose(by[0], group, "Lunch", actions).await;
-        for voter in by {
-            self.world.vote(voter, group, id, Choice::Yes).await;
-        }
-        id
-    }
-
-    /// Produces empty blocks.
-    pub async fn mine(&self, blocks: u64) {
-        let call = json!({
-            "jsonrpc": "2.0", "id": 1, "method": "folkmoot_mine", "params": { "blocks": blocks },
-        });
-        let answer = self.world.http.post(self.world.chain.rpc_url()).json(&call);
-        let answer: Value = answer.send().await.unwrap().json().await.unwrap();
-        assert!(answer.get("error").is_none(), "{answer}");
-    }
-
-    pub async fn status(&self, group: &str, id: ProposalId) -> Status {
-        self.world.proposal(group, id).await.status
-    }
-
-    pub async fn ready(&self, relay: &Relay) -> (u16, Value) {
-        self.world.get(relay, "/readyz").await
-    }
-
-    /// Advances the relayer's clock until it retries failed reads.
-    async fn wait_for_retry(&self, relay: &Relay) {
-        self.world.clock.advance(RETRY_DELAY);
-        relay.settle().await.unwrap();
-    }
-}
 
 #[tokio::test]
 async fn a_group_that_can_not_be_read_delays_no_other() {
@@ -275,7 +181,7 @@ async fn the_relayer_is_not_ready_after_a_rollback() {
 }
 
 /// Checks that the relayer discards what it read before a rollback, and executes a payment that passes afterwards.
-async fn assert_recovers(behind: &ProxiedChain, relay: &Relay) {
+async fn assert_recovers(behind: &ProxiedChain, relay: &Relayer) {
     let id = behind.decided(&["Bob"], &behind.south).await;
     for _ in 0..6 {
         behind.world.clock.advance(Duration::from_secs(5));
@@ -641,12 +547,10 @@ async fn a_withdrawn_objection_is_retried_after_the_node_has_refused_it() {
     let view = world.proposal(&group, proposal).await;
     assert!(matches!(view.status, Status::Resolving { .. }), "{view:?}");
 
-    let mut config = world.config("relay.db");
-    config.nodes = vec![behind.proxy.url()];
+    let mut config = world.relayer_config("relay.db");
+    config.engine.nodes = vec![behind.proxy.url()];
     let signers = Signers::default().with_group(&group, Arc::new(account("west's relayer")));
-    let relay = start(&config, signers, Environment::new(world.clock.clone()))
-        .await
-        .unwrap();
+    let relay = world.relayer_signing(&config, signers).await;
     relay.settle().await.unwrap();
     let out_of_gas = Fault::Refused {
         code: 11,
@@ -665,4 +569,15 @@ async fn a_withdrawn_objection_is_retried_after_the_node_has_refused_it() {
     let receipt = answer["receipt"].as_str().unwrap();
     let receipt = world.receipt(&relay, receipt).await;
     assert_eq!(receipt["state"], "carried", "{receipt}");
+}
+
+#[tokio::test]
+async fn a_failed_request_for_a_block_counts_as_a_failure_of_the_node() {
+    let behind = ProxiedChain::new().await;
+    let relay = behind.relay().await;
+    relay.settle().await.unwrap();
+    behind.proxy.set(Rule::of(Fault::Gone).only(&["block"]));
+
+    let is_counted = async || relay.metrics().node_failures.get() > 0;
+    behind.world.until("a failure counts", is_counted).await;
 }

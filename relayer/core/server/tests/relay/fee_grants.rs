@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
+use folkmoot_server::Relayer;
+use harness::joint::JointGroup;
 use harness::world::DAY;
 
 use super::budgets::{HOUR, has_receipt, offer_ballot, paying_config, settled_relay};
 use super::missed_deadlines::failures;
-use super::venture::Venture;
 
 /// Starts a relayer whose fees the caterer pays. The account `unusual` needs its grant from the caller.
-async fn granted_relay(venture: &Venture, unusual: &str) -> Relay {
+async fn granted_relay(venture: &JointGroup, unusual: &str) -> Relayer {
     let world = &venture.world;
     for name in [
         "carrier",
@@ -24,7 +24,7 @@ async fn granted_relay(venture: &Venture, unusual: &str) -> Relay {
         }
     }
     let mut config = paying_config(world, None).await;
-    config.fees.granter = Some(world.address("caterer"));
+    config.engine.fees.granter = Some(world.address("caterer"));
     let relay = settled_relay(world, &config, &venture.groups()).await;
     world.clock.advance(Duration::from_secs(10));
     relay
@@ -36,8 +36,8 @@ async fn a_grant_that_can_not_pay_gives_no_receipt_and_stops_no_other_group() {
         (Some(3_000), None, "has 3000ustake left"),
         (None, Some(HOUR), "fee grant"),
     ] {
-        let venture = Venture::new().await;
-        let Venture {
+        let venture = JointGroup::new().await;
+        let JointGroup {
             world,
             north,
             south,
@@ -75,7 +75,7 @@ async fn a_grant_that_can_not_pay_gives_no_receipt_and_stops_no_other_group() {
 
 #[tokio::test]
 async fn the_carrier_asks_the_partners_of_a_joint_group_that_has_no_grant() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = granted_relay(&venture, "joint's relayer").await;
     let id = venture.propose(vec![]).await;
@@ -86,7 +86,7 @@ async fn the_carrier_asks_the_partners_of_a_joint_group_that_has_no_grant() {
 
 #[tokio::test]
 async fn the_carrier_submits_the_vote_of_a_group_that_loses_its_grant() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let relay = granted_relay(&venture, "nobody").await;
     let id = venture.propose(vec![]).await;

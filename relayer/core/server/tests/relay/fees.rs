@@ -3,16 +3,14 @@
 use std::time::Duration;
 
 use folkmoot_chain::Node;
-use folkmoot_daemon::config::Config;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::metrics::SpentLabels;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
+use folkmoot_server::{Config, Relayer};
 use folkmoot_store::{JobFilter, PageRequest};
 use harness::builders::{charter, member, spend};
+use harness::joint::JointGroup;
 use harness::world::{DAY, World};
-
-use super::venture::Venture;
 
 /// Ann's funded group. Its relayer pays a fee for each transaction.
 struct Fixture {
@@ -32,15 +30,15 @@ impl Fixture {
     }
 
     fn config(&self) -> Config {
-        let mut config = self.world.config("relay.db");
-        config.fees.gas_price = "0.01ustake".parse().unwrap();
-        config.fees.max_gas_price = "1ustake".parse().unwrap();
+        let mut config = self.world.relayer_config("relay.db");
+        config.engine.fees.gas_price = "0.01ustake".parse().unwrap();
+        config.engine.fees.max_gas_price = "1ustake".parse().unwrap();
         config
     }
 
-    async fn relay(&self, config: &Config) -> Relay {
+    async fn relay(&self, config: &Config) -> Relayer {
         self.world
-            .relay_from(config, &[("north", &self.north)])
+            .relayer_from(config, &[("north", &self.north)])
             .await
     }
 
@@ -96,7 +94,7 @@ async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
 async fn a_job_that_needs_too_much_gas_is_refused_and_reported() {
     let fixture = Fixture::new().await;
     let mut config = fixture.config();
-    config.fees.max_gas = 600_000;
+    config.engine.fees.max_gas = 600_000;
     let relay = fixture.relay(&config).await;
     let (dear, cheap) = (fixture.decides(20).await, fixture.decides(1).await);
     relay.settle().await.unwrap();
@@ -138,7 +136,7 @@ async fn an_account_that_can_not_pay_is_named_within_half_a_minute() {
 }
 
 /// Has the members of `north` pass the proposal.
-async fn decide(venture: &Venture, proposal: ProposalId) {
+async fn decide(venture: &JointGroup, proposal: ProposalId) {
     let (world, north) = (&venture.world, &venture.north);
     world.vote("Ann", north, proposal, Choice::Yes).await;
     let mut ballots = Vec::new();
@@ -151,15 +149,15 @@ async fn decide(venture: &Venture, proposal: ProposalId) {
 
 #[tokio::test]
 async fn a_budget_that_is_spent_leaves_something_for_votes() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, north) = (&venture.world, &venture.north);
     world.contribute(north, 10_000).await;
-    let mut config = world.config("relay.db");
-    config.fees.gas_price = "1ustake".parse().unwrap();
-    config.fees.max_gas_price = "1ustake".parse().unwrap();
-    config.fees.budget = Some(3_000_000);
+    let mut config = world.relayer_config("relay.db");
+    config.engine.fees.gas_price = "1ustake".parse().unwrap();
+    config.engine.fees.max_gas_price = "1ustake".parse().unwrap();
+    config.engine.fees.budget = Some(3_000_000);
     let groups = [("north", north.as_str()), ("joint", &venture.joint)];
-    let relay = world.relay_from(&config, &groups).await;
+    let relay = world.relayer_from(&config, &groups).await;
     let joint = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
     let mut left = None;
@@ -179,7 +177,7 @@ async fn a_budget_that_is_spent_leaves_something_for_votes() {
     relay.settle().await.unwrap();
     assert!(venture.mirror(north, joint).await.roll_up.is_some());
 
-    let spent = |relay: &Relay| {
+    let spent = |relay: &Relayer| {
         let labels = |kind: &str| SpentLabels {
             group: north.clone(),
             kind: kind.to_owned(),
@@ -191,7 +189,7 @@ async fn a_budget_that_is_spent_leaves_something_for_votes() {
     assert!(before[0] > 0.0 && before[1] > 0.0, "{before:?}");
     assert!(before.iter().sum::<f64>() <= 3_000_000.0, "{before:?}");
     relay.stop().await.unwrap();
-    let relay = world.relay_from(&config, &groups).await;
+    let relay = world.relayer_from(&config, &groups).await;
     assert_eq!(spent(&relay), before, "a restart forgets nothing");
     world.clock.advance(Duration::from_secs(DAY));
     relay.settle().await.unwrap();
@@ -200,7 +198,7 @@ async fn a_budget_that_is_spent_leaves_something_for_votes() {
 
 #[tokio::test]
 async fn unfunded_accounts_roll_up_votes_using_a_fee_grant() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, north) = (&venture.world, &venture.north);
     let granter = world.address("carrier");
     for name in ["north's relayer", "joint's relayer"] {
@@ -208,11 +206,11 @@ async fn unfunded_accounts_roll_up_votes_using_a_fee_grant() {
         world.grant_fees("carrier", name).await;
     }
     world.set_gas_price("0.01").await;
-    let mut config = world.config("relay.db");
-    config.fees.gas_price = "0.01ustake".parse().unwrap();
-    config.fees.granter = Some(granter.clone());
+    let mut config = world.relayer_config("relay.db");
+    config.engine.fees.gas_price = "0.01ustake".parse().unwrap();
+    config.engine.fees.granter = Some(granter.clone());
     let groups = [("north", north.as_str()), ("joint", &venture.joint)];
-    let relay = world.relay_from(&config, &groups).await;
+    let relay = world.relayer_from(&config, &groups).await;
     let before = world.balance(&granter).await;
     let joint = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
@@ -236,7 +234,7 @@ async fn jobs_that_share_a_transaction_stay_within_the_budget_together() {
     let account = fixture.world.address("north's relayer");
     let before = fixture.world.balance(&account).await;
     let mut config = fixture.config();
-    config.fees.budget = Some(10_000);
+    config.engine.fees.budget = Some(10_000);
     fixture.relay(&config).await.settle().await.unwrap();
     let spent = before - fixture.world.balance(&account).await;
     assert!((1..=8_000).contains(&spent), "{spent}");

@@ -2,20 +2,19 @@
 
 use std::time::Duration;
 
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::metrics::JobLabels;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, Text};
 use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, Rule, Seconds, Status};
+use folkmoot_server::Relayer;
 use harness::builders::{charter, member, signer};
+use harness::joint::JointGroup;
 use harness::world::{DAY, World};
-
-use super::venture::Venture;
 
 #[tokio::test]
 async fn a_seat_that_left_is_not_waited_for() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, south) = (&venture.world, &venture.south);
     let relay = venture.relay().await;
     let id = world.propose("Bob", south, "A boat", vec![]).await;
@@ -43,7 +42,7 @@ async fn a_seat_that_left_is_not_waited_for() {
 async fn group_seat_weights_follow_membership_after_the_notice_period() {
     let mut joint = charter(7);
     joint.weighting.basis = Basis::ByMembers;
-    let venture = Venture::by(charter(3), charter(3), joint).await;
+    let venture = JointGroup::by(charter(3), charter(3), joint).await;
     let (world, south) = (&venture.world, &venture.south);
     let relay = venture.relay().await;
     let weight = async || {
@@ -103,7 +102,7 @@ impl Fixture {
         Self { world, group }
     }
 
-    async fn relay(&self) -> Relay {
+    async fn relay(&self) -> Relayer {
         self.world.relay(&[("circle", &self.group)]).await
     }
 
@@ -126,7 +125,7 @@ impl Fixture {
     }
 
     /// Opens a proposal that only Cat blocks, and waits until the relayer has moved it on to resolving.
-    async fn blocked(&self, relay: &Relay) -> ProposalId {
+    async fn blocked(&self, relay: &Relayer) -> ProposalId {
         let id = self
             .world
             .propose("Ann", &self.group, "A boat", vec![])
@@ -163,12 +162,12 @@ fn by_consensus() -> CharterSpec {
 }
 
 /// Settles with a timeout. A job that reports success without doing its work would be rescheduled in an endless loop.
-async fn settles(relay: &Relay) {
+async fn settles(relay: &Relayer) {
     let settled = tokio::time::timeout(Duration::from_mins(1), relay.settle()).await;
     settled.expect("the relayer runs hot").unwrap();
 }
 
-fn counted_absent(relay: &Relay) -> u64 {
+fn counted_absent(relay: &Relayer) -> u64 {
     let kind = "count_absent".to_owned();
     let done = &relay.metrics().jobs_done;
     done.get_or_create(&JobLabels { kind }).get()

@@ -3,24 +3,24 @@
 use std::sync::Arc;
 
 use faults::{Fault, Proxy, Rule};
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::NoFaults;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_journal::{Follower, SqlStore};
 use folkmoot_rules::{Choice, ProposalId, Seconds, Status};
+use folkmoot_server::Relayer;
 use folkmoot_store::{JobFilter, JobState, PageRequest};
 use harness::builders::{charter, spend};
+use harness::joint::JointGroup;
 use harness::world::DAY;
 use serde_json::json;
 use tokio::sync::Semaphore;
 
 use super::receipts::Gate;
-use super::venture::Venture;
 use super::{ballots, orders};
 
 /// Returns the reasons of the missed jobs of one kind, in alphabetical order.
-pub(super) async fn failures(relay: &Relay, kind: &str) -> Vec<String> {
+pub(super) async fn failures(relay: &Relayer, kind: &str) -> Vec<String> {
     let filter = JobFilter {
         state: Some(JobState::Missed),
         kind: Some(kind.to_owned()),
@@ -35,26 +35,26 @@ pub(super) async fn failures(relay: &Relay, kind: &str) -> Vec<String> {
     reasons
 }
 
-fn counter(relay: &Relay, name: &str, labels: &str) -> u64 {
+fn counter(relay: &Relayer, name: &str, labels: &str) -> u64 {
     let metrics = relay.metrics().text().unwrap();
     let start = format!("folkmoot_{name}_total{{{labels}}} ");
     let value = metrics.lines().find_map(|line| line.strip_prefix(&start));
     value.map_or(0, |value| value.parse().unwrap())
 }
 
-fn times_missed(relay: &Relay, group: &str, kind: &str) -> u64 {
+fn times_missed(relay: &Relayer, group: &str, kind: &str) -> u64 {
     let labels = format!("group=\"{group}\",kind=\"{kind}\"");
     counter(relay, "duties_missed", &labels)
 }
 
-async fn settled_relay(venture: &Venture) -> Relay {
+async fn settled_relay(venture: &JointGroup) -> Relayer {
     let relay = venture.relay().await;
     relay.settle().await.unwrap();
     relay
 }
 
 /// Opens a joint proposal, and stops the relayer once both groups are asked.
-async fn asked_and_stopped(venture: &Venture) -> ProposalId {
+async fn asked_and_stopped(venture: &JointGroup) -> ProposalId {
     let id = venture.propose(vec![]).await;
     settled_relay(venture).await.stop().await.unwrap();
     id
@@ -70,7 +70,7 @@ fn loss_of_south(id: ProposalId) -> String {
 
 #[tokio::test]
 async fn a_late_vote_is_reported_with_its_effect_and_a_restart_keeps_the_alert() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let id = asked_and_stopped(&venture).await;
     venture.south_agrees(id).await;
     for days in [8, 40] {
@@ -86,7 +86,7 @@ async fn a_late_vote_is_reported_with_its_effect_and_a_restart_keeps_the_alert()
 
 #[tokio::test]
 async fn a_late_vote_that_somebody_else_submitted_is_reported_without_the_old_database() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let id = asked_and_stopped(&venture).await;
     venture.south_agrees(id).await;
@@ -103,7 +103,7 @@ async fn a_late_vote_that_somebody_else_submitted_is_reported_without_the_old_da
 
 #[tokio::test]
 async fn a_vote_that_empty_accounts_lose_stays_missed() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let id = asked_and_stopped(&venture).await;
     venture.south_agrees(id).await;
@@ -111,10 +111,10 @@ async fn a_vote_that_empty_accounts_lose_stays_missed() {
         world.send_all(name, "caterer").await;
     }
     world.set_gas_price("0.01").await;
-    let mut config = world.config("relay.db");
-    config.fees.gas_price = "0.01ustake".parse().unwrap();
+    let mut config = world.relayer_config("relay.db");
+    config.engine.fees.gas_price = "0.01ustake".parse().unwrap();
     let relay = world
-        .relay_from(&config, &[("south", &venture.south)])
+        .relayer_from(&config, &[("south", &venture.south)])
         .await;
     relay.settle().await.unwrap();
     for days in [4, 4, 1] {
@@ -133,8 +133,8 @@ async fn a_vote_that_empty_accounts_lose_stays_missed() {
 #[tokio::test]
 async fn after_a_joint_decision_nobody_is_asked_to_vote_and_no_vote_is_lost() {
     let unanimous = CharterSpec::simple(folkmoot_rules::Rule::majority_of_all(), Seconds(7 * DAY));
-    let venture = Venture::by(charter(3), charter(3), unanimous).await;
-    let Venture {
+    let venture = JointGroup::by(charter(3), charter(3), unanimous).await;
+    let JointGroup {
         world,
         north,
         south,
@@ -172,7 +172,7 @@ async fn after_a_joint_decision_nobody_is_asked_to_vote_and_no_vote_is_lost() {
 async fn a_missed_fan_out_names_every_group_that_was_not_asked() {
     // After two days the joint proposal is still open, and after eight it is over.
     for days in [2, 8] {
-        let venture = Venture::new().await;
+        let venture = JointGroup::new().await;
         settled_relay(&venture).await.stop().await.unwrap();
         let id = venture.propose(vec![]).await;
         venture.world.advance(days * DAY).await;
@@ -186,7 +186,7 @@ async fn a_missed_fan_out_names_every_group_that_was_not_asked() {
 
 #[tokio::test]
 async fn a_decision_that_expires_during_an_outage_is_reported() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, north) = (&venture.world, &venture.north);
     settled_relay(&venture).await.stop().await.unwrap();
     let payment = vec![spend(&world.address("caterer"), 700)];
@@ -211,12 +211,15 @@ async fn a_decision_that_expires_during_an_outage_is_reported() {
 
 #[tokio::test]
 async fn ballots_that_miss_the_deadline_are_reported() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, north) = (&venture.world, &venture.north);
     let id = world.propose("Ann", north, "A tent", vec![]).await;
-    let mut config = world.config("relay.db");
-    config.skip.insert(format!("{north}/{id}/carry_ballots"));
-    let relay = world.relay_from(&config, &[("north", north)]).await;
+    let mut config = world.relayer_config("relay.db");
+    config
+        .engine
+        .skip
+        .insert(format!("{north}/{id}/carry_ballots"));
+    let relay = world.relayer_from(&config, &[("north", north)]).await;
     relay.settle().await.unwrap();
     for name in ["Eve", "Eli"] {
         world.cast(&relay, name, north, id, Choice::Yes).await;
@@ -258,13 +261,13 @@ async fn a_ballot_whose_deadline_passes_during_its_job_is_reported() {
 
 #[tokio::test]
 async fn a_signed_action_that_expires_is_reported() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, north) = (&venture.world, &venture.north);
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
     proxy.set(Rule::of(Fault::Status(403)).only(&["broadcast_tx_sync"]));
-    let mut config = world.config("relay.db");
-    config.nodes = vec![proxy.url()];
-    let relay = world.relay_from(&config, &[("north", north)]).await;
+    let mut config = world.relayer_config("relay.db");
+    config.engine.nodes = vec![proxy.url()];
+    let relay = world.relayer_from(&config, &[("north", north)]).await;
     relay.settle().await.unwrap();
     let proposal = json!({ "title": "A tent" });
     let receipt = orders::proposes(world, &relay, north, "Eve", proposal).await;

@@ -19,9 +19,7 @@ async fn a_job_is_left_alone_until_the_operator_wants_it_done() {
         .await;
     world.contribute(&north, 1_000).await;
     let key = format!("{}/{north}/1/execute", world.chain.chain_id());
-    let store = SqlStore::open(&world.config("relay.db").database)
-        .await
-        .unwrap();
+    let store = SqlStore::open(&world.file("relay.db")).await.unwrap();
     let mut book = store.begin().await.unwrap();
     assert!(book.skips().skip(&key, 1).await.unwrap());
     book.save().await.unwrap();

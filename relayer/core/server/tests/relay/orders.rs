@@ -1,9 +1,9 @@
 //! Submitting orders: every signature format, delivery to the chain, and receipts.
 
-use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::ProposalId;
+use folkmoot_server::Relayer;
 use harness::builders::{charter, ethereum, member, signer};
 use harness::world::World;
 use serde_json::{Value, json};
@@ -11,18 +11,18 @@ use serde_json::{Value, json};
 use super::polling::eventually;
 use crate::doubles::{Double, KINDS};
 
-pub async fn form(world: &World, relay: &Relay, group: &str, wanted: &Value) -> (u16, Value) {
+pub async fn form(world: &World, relay: &Relayer, group: &str, wanted: &Value) -> (u16, Value) {
     let path = format!("/api/v1/groups/{group}/order-form");
     world.post(relay, &path, wanted).await
 }
 
-pub async fn submit(world: &World, relay: &Relay, group: &str, order: &Value) -> (u16, Value) {
+pub async fn submit(world: &World, relay: &Relayer, group: &str, order: &Value) -> (u16, Value) {
     let path = format!("/api/v1/groups/{group}/orders");
     world.post(relay, &path, order).await
 }
 
 /// Waits for an order's outcome, and returns its receipt.
-async fn settled(world: &World, relay: &Relay, receipt: &Value) -> Value {
+async fn settled(world: &World, relay: &Relayer, receipt: &Value) -> Value {
     let id = receipt.as_str().unwrap();
     let has_ended = async || world.receipt(relay, id).await["state"] != "received";
     eventually("the order has an outcome", has_ended).await;
@@ -39,7 +39,7 @@ pub fn sign(form: &Value, by: &str) -> Value {
 /// Signs and submits an order that opens a proposal. Returns the receipt.
 pub async fn proposes(
     world: &World,
-    relay: &Relay,
+    relay: &Relayer,
     group: &str,
     by: &str,
     proposal: Value,
@@ -52,7 +52,7 @@ pub async fn proposes(
 /// Like [`proposes`], but returns the relayer's status and answer.
 pub async fn offer_proposal(
     world: &World,
-    relay: &Relay,
+    relay: &Relayer,
     group: &str,
     by: &str,
     proposal: Value,

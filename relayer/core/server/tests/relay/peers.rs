@@ -7,12 +7,11 @@ use std::time::Duration;
 
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Node;
-use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
-use folkmoot_engine::PeerAddresses;
 use folkmoot_engine::faults::{FaultPoint, Faults, NoFaults};
+use folkmoot_engine::{Fees, PeerAddresses, Signers};
 use folkmoot_localnet::BlockMode;
 use folkmoot_rules::{Choice, ProposalId, Status};
+use folkmoot_server::{Config, Relayer, start};
 use folkmoot_store::ReceiptId;
 use futures::future::BoxFuture;
 use harness::builders::{account, charter, member, signer};
@@ -78,38 +77,29 @@ impl Pair {
     }
 
     /// Starts relayer `nth` with the named database.
-    async fn start(&self, nth: usize, database: &str, faults: Arc<dyn Faults>) -> Relay {
+    async fn start(&self, nth: usize, database: &str, faults: Arc<dyn Faults>) -> Relayer {
         self.start_by(self.config(nth, database), faults).await
     }
 
     fn config(&self, nth: usize, database: &str) -> Config {
-        let mut config = self.world.config(database);
+        let mut config = self.world.relayer_config(database);
         config.listen = self.ports[nth].address();
-        config.peers = PeerAddresses {
+        config.engine.peers = PeerAddresses {
             own: self.url(nth),
             others: vec![self.url(1 - nth)],
         };
         config
     }
 
-    async fn start_by(&self, config: Config, faults: Arc<dyn Faults>) -> Relay {
+    async fn start_by(&self, config: Config, faults: Arc<dyn Faults>) -> Relayer {
         let own = Arc::new(account("north's relayer"));
         let signers = Signers::default().with_group(&self.north, own);
         let clock = self.world.clock.clone();
-        start(
-            &config,
-            signers,
-            Environment {
-                faults,
-                ..Environment::new(clock)
-            },
-        )
-        .await
-        .unwrap()
+        start(&config, signers, clock, faults).await.unwrap()
     }
 
     /// Produces a block, and lets each relayer do the work that is due.
-    async fn next_block(&self, relays: &[&Relay]) {
+    async fn next_block(&self, relays: &[&Relayer]) {
         self.world.advance(BLOCK).await;
         self.world.clock.advance(Duration::from_secs(BLOCK));
         for relay in relays {
@@ -315,7 +305,7 @@ async fn a_returning_relayer_receives_pending_submissions() {
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
     proxy.set(Rule::of(Fault::Status(403)).only(&["broadcast_tx_sync"]));
     let mut config = pair.config(0, "first.db");
-    config.nodes = vec![proxy.url()];
+    config.engine.nodes = vec![proxy.url()];
     let first = pair.start_by(config, Arc::new(NoFaults)).await;
     world.cast(&first, "Eve", north, id, Choice::Yes).await;
     orders::proposes(world, &first, north, "Eli", json!({ "title": "A grill" })).await;
@@ -346,14 +336,14 @@ async fn a_late_ballot_from_a_peer_does_not_replace_a_newer_one() {
 }
 
 /// Returns when no relayer can do more without a new block.
-async fn idle(relays: &[&Relay]) {
+async fn idle(relays: &[&Relayer]) {
     for relay in relays {
         relay.idle().await.unwrap();
     }
 }
 
 /// Makes a block once the relayers are idle, and lets them react to it: real blocks are slower than relayers too.
-async fn slow_block(world: &World, relays: &[&Relay]) {
+async fn slow_block(world: &World, relays: &[&Relayer]) {
     idle(relays).await;
     world.advance(BLOCK).await;
     world.clock.advance(Duration::from_secs(BLOCK));
@@ -361,7 +351,11 @@ async fn slow_block(world: &World, relays: &[&Relay]) {
 }
 
 /// Runs `act`, and makes one block for each transaction that it sends. The relayers must be idle.
-async fn with_slow_blocks<T>(world: &World, relays: &[&Relay], act: impl Future<Output = T>) -> T {
+async fn with_slow_blocks<T>(
+    world: &World,
+    relays: &[&Relayer],
+    act: impl Future<Output = T>,
+) -> T {
     let mut act = pin!(act);
     loop {
         let before = world.unconfirmed().await;
@@ -384,11 +378,11 @@ async fn fees(relayers: usize) -> u128 {
     let mut relays = Vec::new();
     for nth in 0..relayers {
         let mut config = pair.config(nth, &format!("{nth}.db"));
-        config.peers.others.truncate(relayers - 1);
-        config.fees = Fees::at(format!("1{DENOM}").parse().unwrap());
+        config.engine.peers.others.truncate(relayers - 1);
+        config.engine.fees = Fees::at(format!("1{DENOM}").parse().unwrap());
         relays.push(pair.start_by(config, Arc::new(NoFaults)).await);
     }
-    let relays: Vec<&Relay> = relays.iter().collect();
+    let relays: Vec<&Relayer> = relays.iter().collect();
     let Pair { world, north, .. } = &pair;
     let payer = world.address("north's relayer");
     let before = world.balance(&payer).await;

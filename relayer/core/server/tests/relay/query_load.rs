@@ -3,14 +3,13 @@
 use std::sync::Arc;
 
 use faults::{Fault, Gate, Proxy, Rule};
-use folkmoot_daemon::relay::{Environment, Signers, start};
+use folkmoot_engine::Signers;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, Status};
 use harness::builders::{account, charter, member, signer};
+use harness::joint::JointGroup;
+use harness::proxied::ProxiedChain;
 use harness::world::World;
-
-use super::faulty_nodes::ProxiedChain;
-use super::venture::Venture;
 
 #[tokio::test]
 async fn a_start_reads_only_what_has_changed_since_the_last() {
@@ -105,11 +104,11 @@ async fn a_change_of_members_does_not_cost_a_query_for_each_open_proposal() {
 
 #[tokio::test]
 async fn a_roll_up_takes_six_requests() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, north) = (&venture.world, &venture.north);
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-    let mut config = world.config("relay.db");
-    config.nodes = vec![proxy.url()];
+    let mut config = world.relayer_config("relay.db");
+    config.engine.nodes = vec![proxy.url()];
     let mut signers = Signers::default();
     let groups = [
         ("north", north),
@@ -120,9 +119,7 @@ async fn a_roll_up_takes_six_requests() {
         let own = account(&format!("{name}'s relayer"));
         signers = signers.with_group(group, Arc::new(own));
     }
-    let relay = start(&config, signers, Environment::new(world.clock.clone()))
-        .await
-        .unwrap();
+    let relay = world.relayer_signing(&config, signers).await;
     let joint = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
     let mirror = venture.mirror(north, joint).await.proposal;
@@ -162,9 +159,9 @@ async fn a_crowd_of_voters_shares_queries_and_each_seat_still_counts_once() {
     let north = world.create_group("north", charter(3), seats).await;
     let id = world.propose("Ann", &north, "A tent", vec![]).await;
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-    let mut config = world.config("relay.db");
-    config.nodes = vec![proxy.url()];
-    let relay = world.relay_from(&config, &[("north", &north)]).await;
+    let mut config = world.relayer_config("relay.db");
+    config.engine.nodes = vec![proxy.url()];
+    let relay = world.relayer_from(&config, &[("north", &north)]).await;
     relay.settle().await.unwrap();
     let vote_elsewhere = async |name: &str| {
         let ballots = vec![world.ballot(name, &north, id, Choice::No).await];

@@ -3,9 +3,8 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use folkmoot_daemon::config::Config;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_server::{Config, Relayer};
 use harness::world::World;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
@@ -19,23 +18,23 @@ use super::polling::eventually;
 const NOWHERE: &str = "/api/v1/nowhere";
 
 /// Starts a relayer with a modified configuration.
-async fn relay(world: &World, north: &str, change: impl FnOnce(&mut Config)) -> Relay {
-    let mut config = world.config("relay.db");
+async fn relay(world: &World, north: &str, change: impl FnOnce(&mut Config)) -> Relayer {
+    let mut config = world.relayer_config("relay.db");
     change(&mut config);
-    let relay = world.relay_from(&config, &[("north", north)]).await;
+    let relay = world.relayer_from(&config, &[("north", north)]).await;
     relay.settle().await.unwrap();
     relay
 }
 
 /// Sends a request as a reverse proxy would, on behalf of `client`.
-async fn request_as(world: &World, relay: &Relay, client: &str) -> reqwest::Response {
+async fn request_as(world: &World, relay: &Relayer, client: &str) -> reqwest::Response {
     let url = format!("{}{NOWHERE}", relay.api_url());
     let request = world.http.get(url).header("x-forwarded-for", client);
     request.send().await.unwrap()
 }
 
 /// Reads the number of requests rejected for `reason` from the metrics.
-async fn rejected_count(world: &World, relay: &Relay, reason: &str) -> u64 {
+async fn rejected_count(world: &World, relay: &Relayer, reason: &str) -> u64 {
     let url = format!("{}/metrics", relay.admin_url());
     let figures = world.http.get(url).send().await.unwrap();
     let figures = figures.text().await.unwrap();
@@ -46,7 +45,7 @@ async fn rejected_count(world: &World, relay: &Relay, reason: &str) -> u64 {
 }
 
 /// Sends raw bytes, and returns everything received until the connection closes.
-async fn send_raw(relay: &Relay, bytes: &[u8]) -> String {
+async fn send_raw(relay: &Relayer, bytes: &[u8]) -> String {
     let address: SocketAddr = relay.api_url().replace("http://", "").parse().unwrap();
     let mut stream = TcpStream::connect(address).await.unwrap();
     stream.write_all(bytes).await.unwrap();

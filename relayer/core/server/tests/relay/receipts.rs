@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::Signer;
-use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
+use folkmoot_engine::Signers;
 use folkmoot_engine::faults::{FaultPoint, Faults};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_server::Relayer;
 use futures::future::BoxFuture;
 use harness::builders::{account, ethereum};
 use harness::world::{DAY, World};
@@ -21,7 +22,7 @@ use super::orders;
 use super::polling::{eventually, pause};
 
 /// Stores a ballot, then restarts the relayer with an account that has no coins. Returns the relayer and the receipt.
-async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {
+async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Relayer, String) {
     let gate = Arc::new(Gate(Semaphore::new(0)));
     let before = world
         .relay_with("relay.db", &[("north", north)], gate)
@@ -31,10 +32,8 @@ async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Rela
     let receipt = world.cast(&before, "Eve", north, id, Choice::Yes).await;
     drop(before);
     let signers = Signers::default().with_group(north, Arc::new(account("somebody poor")));
-    let config = world.config("relay.db");
-    let relay = start(&config, signers, Environment::new(world.clock.clone()))
-        .await
-        .unwrap();
+    let config = world.relayer_config("relay.db");
+    let relay = world.relayer_signing(&config, signers).await;
     relay.settle().await.unwrap();
     assert_eq!(world.receipt(&relay, &receipt).await["state"], "received");
     (relay, receipt)
@@ -85,14 +84,12 @@ async fn a_late_submission_gets_no_receipt() {
 async fn a_crowd_of_strangers_costs_two_queries_per_proposal_and_block() {
     let (world, north, id) = group(false).await;
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-    let mut config = world.config("relay.db");
-    config.nodes = vec![proxy.url()];
+    let mut config = world.relayer_config("relay.db");
+    config.engine.nodes = vec![proxy.url()];
     // Don't poll for blocks while requests are being counted.
-    config.poll_interval = Duration::from_secs(3_600);
+    config.engine.poll_interval = Duration::from_secs(3_600);
     let signers = Signers::default().with_group(&north, Arc::new(account("north's relayer")));
-    let relay = start(&config, signers, Environment::new(world.clock.clone()))
-        .await
-        .unwrap();
+    let relay = world.relayer_signing(&config, signers).await;
     relay.settle().await.unwrap();
     let stranger = world.ballot("Mallory", &north, id, Choice::No).await;
     let mut forged = stranger.clone();
@@ -193,7 +190,7 @@ async fn a_ballot_of_a_group_that_is_followed_no_longer_ends_with_a_reason() {
 }
 
 /// Submits a ballot from Eve that expires in `seconds`. Returns the status and the error detail.
-async fn offer(world: &World, relay: &Relay, north: &str, seconds: u64) -> (u16, String) {
+async fn offer(world: &World, relay: &Relayer, north: &str, seconds: u64) -> (u16, String) {
     let view = world.proposal(north, ProposalId(1)).await;
     let expires = world.now().await + seconds;
     let ballot = world.ballot_on(&view, "Eve", north, Choice::Yes, 1, expires);
@@ -207,10 +204,10 @@ async fn offer(world: &World, relay: &Relay, north: &str, seconds: u64) -> (u16,
 async fn a_receipt_is_given_where_a_granter_pays_and_only_then() {
     let (world, north, id) = group(false).await;
     world.send_all("north's relayer", "founder").await;
-    let mut config = world.config("relay.db");
-    config.fees.gas_price = "0.01ustake".parse().unwrap();
-    config.fees.granter = Some(world.address("carrier"));
-    let relay = world.relay_from(&config, &[("north", &north)]).await;
+    let mut config = world.relayer_config("relay.db");
+    config.engine.fees.gas_price = "0.01ustake".parse().unwrap();
+    config.engine.fees.granter = Some(world.address("carrier"));
+    let relay = world.relayer_from(&config, &[("north", &north)]).await;
     let (status, detail) = offer(&world, &relay, &north, DAY).await;
     assert!(status == 503 && detail.contains("fee grant"), "{detail}");
     world.grant_fees("carrier", "north's relayer").await;
@@ -237,10 +234,10 @@ async fn no_receipt_is_given_while_gas_is_too_expensive() {
 #[tokio::test]
 async fn with_a_spent_budget_a_receipt_is_given_only_for_what_can_wait_a_day() {
     let (world, north, id) = group(false).await;
-    let mut config = world.config("relay.db");
-    config.fees.gas_price = "0.01ustake".parse().unwrap();
-    config.fees.budget = Some(6_000);
-    let relay = world.relay_from(&config, &[("north", &north)]).await;
+    let mut config = world.relayer_config("relay.db");
+    config.engine.fees.gas_price = "0.01ustake".parse().unwrap();
+    config.engine.fees.budget = Some(6_000);
+    let relay = world.relayer_from(&config, &[("north", &north)]).await;
     world.cast(&relay, "Eli", &north, id, Choice::Yes).await;
     relay.settle().await.unwrap();
     let (status, detail) = offer(&world, &relay, &north, 3_600).await;
@@ -260,9 +257,9 @@ async fn a_ballot_on_a_proposal_that_can_not_be_read_any_more_ends() {
     proxy.set(Fault::Unheard { proposal: id.0 });
     proxy.set(Rule::of(Fault::Status(403)).only(&["broadcast_tx_sync"]));
     world.vote("Ann", &north, id, Choice::Yes).await;
-    let mut config = world.config("relay.db");
-    config.nodes = vec![proxy.url()];
-    let relay = world.relay_from(&config, &[("north", &north)]).await;
+    let mut config = world.relayer_config("relay.db");
+    config.engine.nodes = vec![proxy.url()];
+    let relay = world.relayer_from(&config, &[("north", &north)]).await;
     relay.settle().await.unwrap();
     world.advance(4 * DAY).await;
     assert_eq!(

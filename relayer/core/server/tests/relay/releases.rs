@@ -4,9 +4,8 @@ use faults::{Fault, Rule};
 use folkmoot_group::contract::CONTRACT_VERSION;
 use folkmoot_rules::{Choice, Status};
 use harness::keys::key_of;
+use harness::proxied::ProxiedChain;
 use serde_json::{Value, json};
-
-use super::faulty_nodes::ProxiedChain;
 
 /// Makes the group `north` answer as another version, with some fields renamed.
 fn as_version(behind: &ProxiedChain, version: &str, renamed: &[(&str, &str)]) {

@@ -1,22 +1,19 @@
 //! Crash recovery: the relayer dies between any two steps, and restarts with or without its database.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use folkmoot_chain::Node;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_engine::faults::{FaultPoint, Faults, NoFaults};
 use folkmoot_rules::{Choice, Status};
+use folkmoot_server::Relayer;
 use folkmoot_store::JobState;
 use futures::future::BoxFuture;
 use harness::builders::spend;
+use harness::joint::JointGroup;
 use harness::world::World;
 use test_support::effort::cases;
 use tokio::sync::Notify;
-
-use super::venture::Venture;
 
 /// Longer than the relayer's first retry delay.
 const RETRY_DELAY: Duration = Duration::from_secs(120);
@@ -48,15 +45,15 @@ enum Database {
 
 /// A relayer that is restarted when it crashes.
 struct RestartingRelay<'a> {
-    venture: &'a Venture,
-    relay: Option<Relay>,
+    venture: &'a JointGroup,
+    relay: Option<Relayer>,
     crash: Arc<Crash>,
     memory: Database,
     deaths: u32,
 }
 
 impl<'a> RestartingRelay<'a> {
-    async fn start(venture: &'a Venture, point: FaultPoint, nth: u32, memory: Database) -> Self {
+    async fn start(venture: &'a JointGroup, point: FaultPoint, nth: u32, memory: Database) -> Self {
         let crash = Arc::new(Crash {
             point,
             left: AtomicU32::new(nth),
@@ -72,7 +69,7 @@ impl<'a> RestartingRelay<'a> {
     }
 
     /// Runs `act`. If the relayer crashes meanwhile, restarts it and runs `act` again.
-    async fn run_with_restarts<T>(&mut self, act: impl AsyncFn(&Relay) -> T) -> T {
+    async fn run_with_restarts<T>(&mut self, act: impl AsyncFn(&Relayer) -> T) -> T {
         loop {
             let relay = self.relay.as_ref().unwrap();
             tokio::select! {
@@ -103,36 +100,9 @@ impl<'a> RestartingRelay<'a> {
     }
 }
 
-/// Counts the events on the chain, by kind, contract, proposal or mirror, and seat.
-pub async fn events(world: &World) -> BTreeMap<String, u32> {
-    let mut found = BTreeMap::new();
-    let height = world.client.status().await.unwrap().height;
-    for height in 1..=height {
-        let block = world.client.block(height).await.unwrap().unwrap();
-        for event in block
-            .txs
-            .iter()
-            .filter(|tx| tx.code == 0)
-            .flat_map(|tx| &tx.events)
-        {
-            let part = |key| event.attribute(key).unwrap_or_default();
-            let about = format!(
-                "{} {} {}{} {}",
-                event.kind,
-                part("_contract_address"),
-                part("mirror"),
-                part("proposal"),
-                part("seat")
-            );
-            *found.entry(about).or_default() += 1;
-        }
-    }
-    found
-}
-
 /// Runs a joint decision with a crash, and checks that the outcome is unaffected. Returns the number of crashes.
 async fn play(point: FaultPoint, nth: u32, memory: Database) -> u32 {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let (world, joint) = (&venture.world, &venture.joint);
     let caterer = world.address("caterer");
     let before = world.balance(&caterer).await;
@@ -151,7 +121,7 @@ async fn play(point: FaultPoint, nth: u32, memory: Database) -> u32 {
         let first = receipts.len();
         for name in people {
             let cast =
-                async |relay: &Relay| world.cast(relay, name, group, mirror, Choice::Yes).await;
+                async |relay: &Relayer| world.cast(relay, name, group, mirror, Choice::Yes).await;
             receipts.push(relay.run_with_restarts(cast).await);
         }
         relay.settles().await;
@@ -209,7 +179,7 @@ async fn assert_nothing_happened_twice(world: &World, case: &str) {
         "wasm-mirror_opened",
         "wasm-proposal_executed",
     ];
-    for (event, times) in events(world).await {
+    for (event, times) in world.event_counts().await {
         let counts = once.iter().any(|kind| event.starts_with(kind));
         assert!(
             !counts || times == 1,

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
+use folkmoot_server::Relayer;
 use harness::world::{DAY, World};
 use serde_json::json;
 
@@ -11,7 +11,7 @@ use super::ballots::group;
 use super::orders::proposes;
 
 /// Gives the relayer time to detect the rollback.
-async fn wait_for_detection(world: &World, relay: &Relay) {
+async fn wait_for_detection(world: &World, relay: &Relayer) {
     for _ in 0..3 {
         world.clock.advance(Duration::from_secs(10));
         relay.settle().await.unwrap();

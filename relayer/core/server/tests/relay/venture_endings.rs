@@ -6,8 +6,8 @@ use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{BooksTerms, EntryStep, ShareRequest, VentureStage};
 use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_api::wallet::Holder;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, Seconds};
+use folkmoot_server::Relayer;
 use harness::builders::{charter, member};
 use harness::world::{DAY, World};
 
@@ -17,7 +17,7 @@ const LEAD: Seconds = Seconds::days(3);
 /// North has joined with all of its 400 cents. South, which puts in nothing, hasn't decided.
 struct Forming {
     world: World,
-    relay: Relay,
+    relay: Relayer,
     north: String,
     south: String,
     venture: String,

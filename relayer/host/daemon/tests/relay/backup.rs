@@ -7,13 +7,11 @@ use folkmoot_engine::faults::NoFaults;
 use folkmoot_rules::{Choice, Status};
 use harness::backup;
 use harness::builders::spend;
-
-use super::restarts::events;
-use super::venture::Venture;
+use harness::joint::JointGroup;
 
 #[tokio::test]
 async fn a_restored_relayer_repeats_nothing_and_knows_each_receipt() {
-    let venture = Venture::new().await;
+    let venture = JointGroup::new().await;
     let world = &venture.world;
     let folder = world.folder.path();
     let (file, old, new) = (
@@ -72,7 +70,7 @@ async fn a_restored_relayer_repeats_nothing_and_knows_each_receipt() {
         Status::Executed
     );
     assert_eq!(world.balance(&caterer).await, before + 500);
-    for (event, times) in events(world).await {
+    for (event, times) in world.event_counts().await {
         let once = [
             "wasm-ballot_cast",
             "wasm-signal_counted",

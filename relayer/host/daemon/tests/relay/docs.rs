@@ -5,10 +5,9 @@ use folkmoot_daemon::config::{Config, Site};
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
 use harness::builders::{charter, member, signer};
+use harness::openapi::ApiSpec;
 use harness::world::World;
 use serde_json::{Value, json};
-
-use super::openapi::ApiSpec;
 
 const TEXT: &str = include_str!("../../../../../docs/integrating/api.md");
 /// The key of the wallet in the examples.

@@ -4,10 +4,9 @@ use folkmoot_daemon::config::{Config, Site};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId};
 use harness::builders::{charter, member};
+use harness::joint::JointGroup;
 use harness::world::World;
 use serde_json::{Value, json};
-
-use super::venture::Venture;
 
 /// Returns a page of the list, and checks that an app on another origin may read it.
 async fn page(world: &World, relay: &Relay, group: &str, query: &str) -> Value {
@@ -27,14 +26,16 @@ fn numbers(page: &Value) -> Vec<u64> {
 
 #[tokio::test]
 async fn the_list_is_the_same_with_and_without_the_web_app() {
-    let venture = Venture::new().await;
-    let Venture {
+    let venture = JointGroup::new().await;
+    let JointGroup {
         world,
         north,
         joint,
         ..
     } = &venture;
-    let relay = venture.relay().await;
+    let relay = world
+        .relay_from(&world.config("relay.db"), &venture.groups())
+        .await;
     let decision = venture.propose(vec![]).await;
     relay.settle().await.unwrap();
     let mirror = venture.mirror(north, decision).await.proposal;
@@ -76,7 +77,9 @@ async fn pages_neither_skip_nor_repeat_a_proposal() {
         world.propose("Ann", &north, "A tent", vec![]).await;
     }
     world.vote("Ann", &north, ProposalId(2), Choice::Yes).await;
-    let relay = world.relay(&[("north", &north)]).await;
+    let relay = world
+        .relay_from(&world.config("relay.db"), &[("north", &north)])
+        .await;
     relay.settle().await.unwrap();
 
     let first = page(&world, &relay, &north, "?limit=2").await;

@@ -6,8 +6,7 @@ use faults::{Fault, Gate, Rule};
 use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_group::msg::ExecuteMsg;
 use harness::builders::account;
-
-use super::faulty_nodes::ProxiedChain;
+use harness::proxied::ProxiedChain;
 
 async fn relay_with_pages(behind: &ProxiedChain) -> Relay {
     let mut config = behind.world.config("relay.db");
@@ -142,15 +141,4 @@ async fn a_relayer_is_ready_only_once_its_pages_answer() {
     let (status, health) = behind.ready(&relay).await;
     assert_eq!(status, 200, "{health}");
     assert_pages_answer(&behind, &relay).await;
-}
-
-#[tokio::test]
-async fn a_failed_request_for_a_block_counts_as_a_failure_of_the_node() {
-    let behind = ProxiedChain::new().await;
-    let relay = behind.relay().await;
-    relay.settle().await.unwrap();
-    behind.proxy.set(Rule::of(Fault::Gone).only(&["block"]));
-
-    let is_counted = async || relay.metrics().node_failures.get() > 0;
-    behind.world.until("a failure counts", is_counted).await;
 }

@@ -15,12 +15,11 @@ use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::{Choice, ReviewMode};
 use folkmoot_store::{SqlStore, WebhookEvent, WebhookRecord};
 use harness::builders::spend;
+use harness::joint::JointGroup;
+use harness::oversight::Oversight;
 use harness::world::{DAY, World};
 use serde_json::{Value, json};
 use tokio_util::task::AbortOnDropHandle;
-
-use super::oversight::Oversight;
-use super::venture::Venture;
 
 const SECRET_PATH: &str = "/hooks/b8f1c2d9e7";
 
@@ -281,7 +280,7 @@ async fn a_members_only_partners_event_has_only_a_link_and_its_own_webhook_gets_
     config.pages = Some(Site::default());
     let relay = start(world, &config, &[("cell", cell), ("house", house)]).await;
     let closed = std::slice::from_ref(cell);
-    relay.pages().unwrap().close_groups(closed).await.unwrap();
+    relay.site().unwrap().close_groups(closed).await.unwrap();
     oversight.passes_a_spend().await;
     relay.settle().await.unwrap();
 
@@ -311,8 +310,8 @@ async fn a_hidden_title_is_not_sent_by_a_relayer_without_the_web_app() {
 
 #[tokio::test]
 async fn a_group_hears_that_its_vote_was_lost() {
-    let venture = Venture::new().await;
-    let Venture { world, south, .. } = &venture;
+    let venture = JointGroup::new().await;
+    let JointGroup { world, south, .. } = &venture;
     let receiver = Receiver::start().await;
     let config = receiver.config(world, south);
     let groups = [("south", south.as_str()), ("joint", venture.joint.as_str())];

@@ -4,7 +4,6 @@ mod amendments;
 mod assets;
 mod calendar;
 mod charts;
-mod client_queue;
 mod components;
 mod group_health;
 mod mail_address;

@@ -10,12 +10,12 @@ use folkmoot_api::ballot_box::{BallotContent, Request, ceremony_id};
 use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Client;
-use folkmoot_daemon::relay::Relay;
 use folkmoot_encryption::{Ceremony, Marks, Question, Teller, TellerCode};
 use folkmoot_journal::{Follower, Group, Proposal, SqlStore};
 use folkmoot_presets::{Preset, Setting};
 use folkmoot_protocol::reader::BoxReader;
 use folkmoot_rules::{Choice, ProposalId, SeatId};
+use folkmoot_server::Relayer;
 use harness::builders::{ethereum, signer};
 use harness::world::{DAY, World};
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ use crate::relay::orders::{form, sign, submit};
 
 pub struct Cooperative {
     pub world: World,
-    pub relay: Relay,
+    pub relay: Relayer,
     pub group: String,
     /// Counts the journal's requests.
     pub proxy: Proxy,
@@ -49,10 +49,10 @@ impl Cooperative {
         adjust(&mut bylaws);
         let seats = (1..=members).map(|seat| signer(&name(seat))).collect();
         let group = create_group_with_bylaws(&world, "shop", charter, seats, &bylaws).await;
-        let mut config = world.config("relay.db");
+        let mut config = world.relayer_config("relay.db");
         // All members share one network address here.
         config.limits.max_requests_per_minute = NonZeroU32::MAX;
-        let relay = world.relay_from(&config, &[("shop", &group)]).await;
+        let relay = world.relayer_from(&config, &[("shop", &group)]).await;
         relay.settle().await.unwrap();
         let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
         let journal = open_journal(&world, &proxy).await;

@@ -9,13 +9,13 @@ use folkmoot_protocol::links::{
 };
 use folkmoot_wallets::sign_adr036;
 use harness::builders::account;
+use harness::openapi::ApiSpec;
 use serde_json::{Value, json};
 
 use super::gate::Mode;
 use super::oversight::appoint;
 use super::sites::{Site, settle, unaided};
 use super::venture::Venture;
-use crate::relay::openapi::ApiSpec;
 
 const KEY: &str = "farm's relayer";
 

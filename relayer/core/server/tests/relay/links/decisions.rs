@@ -6,7 +6,7 @@ use folkmoot_api::joint_books::{BooksTerms, VentureStage};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec};
 use folkmoot_group::msg::{ExecuteMsg, Origin, Verdict};
-use folkmoot_protocol::links::{Answer, LinkFault, LinkKind, Stage, Subject};
+use folkmoot_protocol::links::{Answer, LinkFault, LinkKind, SKEW_WARNING, Stage, Subject};
 use folkmoot_rules::{Choice, Seconds, Status};
 use harness::builders::signer;
 
@@ -65,8 +65,7 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
     };
     let mut venture = Box::pin(Venture::linked_with(by_members)).await;
     let upper = venture.terms.upper.proxy.clone();
-    let checks = venture.town.checks().await;
-    assert_eq!(checks[0]["level"], "ok", "{checks:?}");
+    assert_eq!(venture.town.status(&upper).fault, None);
 
     venture.set_gates(Mode::Closed);
     venture.bakery_proposes(10).await;
@@ -76,12 +75,13 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
         matches!(status.fault, Some(LinkFault::Unreachable { .. })),
         "{status:?}"
     );
-    let checks = venture.town.checks().await;
-    assert_eq!(checks[0]["level"], "warning", "{checks:?}");
-    assert!(
-        checks[0]["found"].as_str().unwrap().contains("waiting"),
-        "{checks:?}"
-    );
+    assert!(status.waiting_since.is_some(), "{status:?}");
+    let (_, ready) = venture
+        .town
+        .world
+        .get(venture.town.relay(), "/readyz")
+        .await;
+    assert_eq!(ready["groups"]["ready"], true, "{ready}");
     let metrics = venture.town.metrics().await;
     let labels = format!("{{link=\"{upper}\",group=\"{}\"}}", venture.joint);
     for line in [
@@ -97,7 +97,7 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
 
     // The farm's site moves in the middle of the vote.
     venture.country.gate = Gate::open().await;
-    venture.country.config.peers.own = venture.country.gate.url.clone();
+    venture.country.config.engine.peers.own = venture.country.gate.url.clone();
     venture.country.restart().await;
     venture.town.gate.set(Mode::Open);
     venture.agree_until_paid(10).await;
@@ -137,15 +137,8 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
         .clock
         .advance(Duration::from_secs(600));
     settle(&sites).await;
-    let checks = venture.town.checks().await;
-    assert_eq!(checks[0]["level"], "warning", "{checks:?}");
-    assert!(
-        checks[0]["found"]
-            .as_str()
-            .unwrap()
-            .contains("clocks differ"),
-        "{checks:?}"
-    );
+    let skew = venture.town.status(&upper).skew.unwrap();
+    assert!(skew.unsigned_abs() >= SKEW_WARNING, "{skew}");
 }
 
 #[tokio::test]

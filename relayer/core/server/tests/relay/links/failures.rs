@@ -4,8 +4,6 @@ use folkmoot_chain::Signer;
 use folkmoot_protocol::links::proxy::msg::{Conflict, LinkView, ProxyQuery};
 use folkmoot_protocol::links::{LinkError, LinkFault, LinkKind, Stage, Terms};
 use folkmoot_rules::Choice;
-use folkmoot_services::health::Level;
-use folkmoot_services::link_health;
 use harness::builders::account;
 
 use super::gate::Mode;
@@ -66,8 +64,6 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
     let upper = &terms.upper.proxy;
     town.links().create(&terms, &salt).await.unwrap();
     assert_eq!(fault_after_404(&town, upper).await, None);
-    let health = || link_health::check(town.status(upper)).level;
-    assert_eq!(health(), Level::Ok);
 
     country.links().create(&terms, &salt).await.unwrap();
     let is_heard = async || town.status(upper).last_heard.is_some();
@@ -82,7 +78,6 @@ async fn an_unknown_link_is_a_fault_only_once_the_partner_has_been_heard_from() 
         matches!(fault, Some(LinkFault::Refused { .. })),
         "{fault:?}"
     );
-    assert_eq!(health(), Level::Warning);
 }
 
 #[tokio::test]
@@ -179,7 +174,7 @@ async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
         .country
         .keys
         .insert(farm.clone(), "spare".to_owned());
-    venture.country.config.database = venture.country.new_file();
+    venture.country.database = venture.country.new_file();
     venture.country.restart().await;
     venture.pay(10).await;
 

@@ -6,15 +6,15 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::Node;
-use folkmoot_daemon::config::{Config, Fees};
-use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_database::{Database, Source};
+use folkmoot_engine::{Fees, Signers};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_protocol::links::{LinkKind, LinkStatus, Links, Terms};
 use folkmoot_rules::{Choice, ProposalId, Rule, Seconds};
+use folkmoot_server::{Config, Relayer};
 use folkmoot_store::SqlStore;
 use harness::builders::{account, member};
 use harness::world::{GENESIS, World};
@@ -34,7 +34,8 @@ pub struct Site {
     /// The name of the key that signs for each group.
     pub keys: BTreeMap<String, String>,
     pub former_key: Option<&'static str>,
-    pub relay: Option<Relay>,
+    pub relay: Option<Relayer>,
+    pub database: PathBuf,
     files: u64,
 }
 
@@ -51,10 +52,11 @@ impl Site {
         names.extend(relayers.iter().map(String::as_str));
         let world = World::on_chain(&names, chain_id, GENESIS + skew).await;
         let gate = Gate::open().await;
-        let mut config = world.config("relay.db");
-        config.peers.own.clone_from(&gate.url);
-        config.fees = Fees::at("0.001ustake".parse().unwrap());
+        let mut config = world.relayer_config("relay.db");
+        config.engine.peers.own.clone_from(&gate.url);
+        config.engine.fees = Fees::at("0.001ustake".parse().unwrap());
         let mut site = Self {
+            database: world.file("relay.db"),
             world,
             gate,
             config,
@@ -75,9 +77,8 @@ impl Site {
         if let Some(key) = self.former_key {
             signers = signers.with_former(Arc::new(account(key)));
         }
-        let clock = self.world.clock.clone();
-        let relay = start(&self.config, signers, Environment::new(clock)).await;
-        let relay = relay.unwrap();
+        self.config.engine.database = Source::File(self.database.clone());
+        let relay = self.world.relayer_signing(&self.config, signers).await;
         self.gate.lead_to(relay.api_url());
         self.relay = Some(relay);
     }
@@ -93,7 +94,7 @@ impl Site {
         self.start().await;
     }
 
-    pub fn relay(&self) -> &Relay {
+    pub fn relay(&self) -> &Relayer {
         self.relay.as_ref().unwrap()
     }
 
@@ -111,12 +112,12 @@ impl Site {
 
     pub fn new_file(&mut self) -> PathBuf {
         self.files += 1;
-        self.world.folder.path().join(format!("{}.db", self.files))
+        self.world.file(&format!("{}.db", self.files))
     }
 
     pub async fn backup(&mut self) -> Backup {
         let database = self.new_file();
-        copy_database(&self.config.database, &database).await;
+        copy_database(&self.database, &database).await;
         Backup {
             chain: self.world.snapshot().await,
             database,
@@ -131,15 +132,15 @@ impl Site {
         backup.chain = self.world.snapshot().await;
         let lost = before.saturating_sub(self.world.now().await);
         self.world.advance(lost + 1).await;
-        self.config.database = self.new_file();
-        std::fs::copy(&backup.database, &self.config.database).unwrap();
+        self.database = self.new_file();
+        std::fs::copy(&backup.database, &self.database).unwrap();
     }
 
     /// Like `folkmoot restore`. That leaves its record in the web app's database, which these sites lack, so the links get
     /// a record that differs.
     pub async fn restore(&mut self, backup: &mut Backup) {
         self.roll_back(backup).await;
-        let store = SqlStore::open(&self.config.database).await.unwrap();
+        let store = SqlStore::open(&self.database).await.unwrap();
         for link in store.links().list().await.unwrap() {
             let links = store.links();
             links.set_known_restore(&link.proxy, 1).await.unwrap();
@@ -243,13 +244,6 @@ impl Site {
         let url = format!("{}/metrics", self.relay().admin_url());
         let response = self.world.http.get(url).send().await.unwrap();
         response.text().await.unwrap()
-    }
-
-    /// Returns the health check of each link.
-    pub async fn checks(&self) -> Vec<Value> {
-        let (_, ready) = self.world.get(self.relay(), "/readyz").await;
-        assert_eq!(ready["groups"]["ready"], true, "{ready}");
-        ready["checks"].as_array().cloned().unwrap_or_default()
     }
 }
 

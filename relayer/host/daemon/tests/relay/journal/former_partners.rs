@@ -6,13 +6,12 @@ use std::sync::Arc;
 use folkmoot_group::action::Action;
 use folkmoot_journal::{Follower, SqlStore};
 use folkmoot_rules::Choice;
-
-use crate::relay::venture::Venture;
+use harness::joint::JointGroup;
 
 #[tokio::test]
 async fn a_partner_that_has_left_stays_in_earlier_decisions() {
-    let venture = Venture::new().await;
-    let Venture {
+    let venture = JointGroup::new().await;
+    let JointGroup {
         world,
         north,
         south,

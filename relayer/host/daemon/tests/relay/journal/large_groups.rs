@@ -8,9 +8,9 @@ use folkmoot_api::msg::{RecoveryPlan, Standing};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{PrivateTexts, Row};
 use harness::builders::ethereum;
+use harness::large_group::{SEAT_PAGES, VOTERS, large_group, pass, voter};
 use serde_json::json;
 
-use super::super::large_groups::{SEAT_PAGES, VOTERS, large_group, pass, voter};
 use super::*;
 
 /// The special rules, the founding officers and a new proposal's rule, whatever the group's size.

@@ -1,7 +1,5 @@
 //! Finds out what the caller of a request may read of the site's own chain.
 
-use std::sync::Arc;
-
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, header};
 use base64::Engine;
@@ -14,24 +12,7 @@ use crate::error::Refusal;
 use crate::request::{RequestContext, bearer_of};
 use crate::site::Pages;
 
-pub type ReadCheck = Box<dyn Fn(&str, &str) -> bool + Send + Sync>;
-
 impl Pages {
-    /// Returns what anybody may read. It makes no query.
-    pub fn public_chain_access(&self) -> ChainAccess {
-        ChainAccess::of_stranger(&self.0.registers, &self.0.model_for(""))
-    }
-
-    /// Returns a function that says whether a wallet may read a group, in that order.
-    pub fn read_check(&self) -> ReadCheck {
-        let (registers, model) = (Arc::clone(&self.0.registers), self.0.model.clone());
-        Box::new(move |wallet, group| {
-            let chain = Arc::clone(&model.borrow());
-            let access = ChainAccess::of_stranger(&registers, &chain);
-            access.for_wallet(wallet).reads(group)
-        })
-    }
-
     /// Returns what the request's session or token allows.
     ///
     /// # Errors
@@ -48,8 +29,8 @@ impl Pages {
         if bearer.is_empty() || api_tokens::is_token(bearer) {
             return Ok(None);
         }
-        let (site, chain) = (&self.0, self.0.model_for(""));
-        let found = site.tokens.session(bearer, &chain, site.intake.now());
+        let (site, chain) = (&self.site, self.site.exchange.chain());
+        let found = site.session(bearer, &chain);
         let Some((session, sum_of_versions)) = found.await? else {
             return Ok(None);
         };
@@ -63,21 +44,16 @@ impl Pages {
     /// # Errors
     /// The database can't say who the caller is.
     pub async fn latest_chain_access(&self, head: &Parts) -> Result<ChainAccess, Problem> {
-        self.0.catch_up().await;
+        self.site.catch_up().await;
         let req = Box::pin(self.identify(head)).await?;
         let is_host = req.services().is_host().await.map_err(Refusal::from)?;
         let access = req.chain_access();
-        let host = self.0.host.get().filter(|_| req.grant.is_none());
+        let host = self.site.host.as_ref().filter(|_| req.grant.is_none());
         let wallet = host.zip(req.signed_in());
         if is_host || wallet.is_some_and(|(host, wallet)| host.is_operator(wallet)) {
             return Ok(access.for_host());
         }
         Ok(access)
-    }
-
-    /// Waits a few seconds for the journal to read a new group, whose readers are unknown until then.
-    pub async fn wait_for_group(&self, group: &str) {
-        self.0.model_with(group).await;
     }
 
     /// A cookie counts too, so that a member can download the chain. Other sites' pages can't read the response.
@@ -101,7 +77,7 @@ impl Pages {
 impl RequestContext {
     /// Whether the groups are on a chain that the site doesn't run, and so can't guard.
     pub(crate) fn is_chain_public(&self) -> bool {
-        self.site.host.get().is_none()
+        self.site.host.is_none()
     }
 
     /// Returns what a founder should know about fees and about the chain.
@@ -110,15 +86,6 @@ impl RequestContext {
             format!("{} {}", self.t("who-pays"), self.t("chain-is-public"))
         } else {
             self.t("who-pays")
-        }
-    }
-
-    pub(crate) fn chain_access(&self) -> ChainAccess {
-        let access = ChainAccess::of_stranger(&self.site.registers, &self.chain);
-        match (&self.grant, self.signed_in()) {
-            (Some(grant), _) => access.for_token(grant),
-            (None, Some(wallet)) => access.for_wallet(wallet),
-            (None, None) => access,
         }
     }
 }

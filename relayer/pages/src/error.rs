@@ -3,13 +3,14 @@
 use axum::http::StatusCode;
 use folkmoot_detail::Detail;
 use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_runtime::{OperationError, problem_sentence};
 use folkmoot_words::Words;
 
 const MEMBERS_ONLY: &str = "members-only";
 
 /// The reason why a request failed, with its HTTP status.
 #[derive(Debug, Clone)]
-pub struct Refusal {
+pub(crate) struct Refusal {
     pub(crate) status: StatusCode,
     /// The problem type, as the REST API names it.
     slug: String,
@@ -81,12 +82,7 @@ impl Refusal {
 
     /// Explains what happened and what to do about it, in the reader's language.
     pub(crate) fn sentence(&self, words: &Words) -> String {
-        let slug = match self.slug.as_str() {
-            slug if words.knows(&format!("problem-{slug}")) => slug,
-            _ if self.status.is_server_error() => "try-later",
-            _ => "refused",
-        };
-        words.term("problem", slug)
+        problem_sentence(words, &self.slug, self.status.as_u16())
     }
 }
 
@@ -106,6 +102,21 @@ impl From<folkmoot_services::Error> for Refusal {
     fn from(error: folkmoot_services::Error) -> Self {
         let status = StatusCode::from_u16(error.status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
         Self::new(status, error.code).because(error.detail)
+    }
+}
+
+impl From<sqlx::Error> for Refusal {
+    fn from(error: sqlx::Error) -> Self {
+        folkmoot_services::Error::from(error).into()
+    }
+}
+
+impl From<OperationError> for Refusal {
+    fn from(error: OperationError) -> Self {
+        match error {
+            OperationError::Service(error) => error.into(),
+            OperationError::Relayer(problem) => problem.into(),
+        }
     }
 }
 

@@ -120,7 +120,7 @@ impl Browser {
     /// Sends the next requests to another process, as a load balancer would.
     pub fn via(&mut self, relay: &Relay) -> &mut Self {
         self.origin = relay.api_url();
-        self.site_url = relay.pages().unwrap().url().to_owned();
+        self.site_url = relay.site().unwrap().url().to_owned();
         self
     }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use folkmoot_services::federation::handover::is_being_handed_over;
 use folkmoot_services::invitations::Invitee;
 use folkmoot_services::secret::random_token;
+use folkmoot_services::short_code::short_code;
 use folkmoot_services::subscriptions::mailed::Mailed;
 use folkmoot_services::{Error, paths};
 use folkmoot_words::{Words, say};
@@ -44,8 +45,7 @@ pub(crate) async fn warn(site: &dyn Site, round: &mut Round<'_>) -> Result<(), E
                 } else {
                     "mail-recovery"
                 };
-                let (subject, body) =
-                    warning(message, group.name(), &site.short_code(wallet), &page);
+                let (subject, body) = warning(message, group.name(), &short_code(wallet), &page);
                 let letter = Letter::new(&to.email, subject, body).with_id(&id);
                 round
                     .send_and_record(site.db(), &letter, &member, &[key], chain.now.at)

@@ -1,9 +1,8 @@
-//! The traits through which mail reads a site's state and texts. The web app implements them.
+//! The traits through which mail reads a site's state and texts. The runtime implements [`Site`], and the pages [`View`].
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_services::database::Database;
@@ -28,8 +27,6 @@ pub trait Site: Send + Sync {
     /// Returns a number that changes whenever something happens to shared resources.
     fn commons_position(&self) -> Option<u64>;
     fn shares_resources(&self, wallet: &str) -> bool;
-    /// Returns the code by which a member recognises a new passkey.
-    fn short_code(&self, wallet: &Wallet) -> String;
     fn visitors_view(self: Arc<Self>, words: &Words) -> Box<dyn View>;
     /// The registers are checked through `db`, and share its cache.
     async fn members_view(

@@ -1,13 +1,13 @@
-//! The web app's own database.
+//! Opens the database of a site's private data.
 
-use std::ops::Deref;
-use std::path::PathBuf;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
 
-use folkmoot_database::{Schema, Source};
+use folkmoot_database::{Database, Source};
+use folkmoot_services::database::schema;
+use folkmoot_services::{migrations, restores};
 
-use crate::error::Refusal;
-
-/// The web app's database can't be opened.
+/// A site's database can't be opened.
 #[derive(Debug, thiserror::Error)]
 #[error("{path} can't be opened: {source}")]
 pub struct DatabaseError {
@@ -16,9 +16,9 @@ pub struct DatabaseError {
 }
 
 impl DatabaseError {
-    pub(crate) fn at(database: &Source) -> impl FnOnce(sqlx::Error) -> Self + use<> {
+    pub(crate) fn new(database: &Source, source: sqlx::Error) -> Self {
         let path = database.name().to_owned();
-        |source| Self { path, source }
+        Self { path, source }
     }
 
     /// Returns whether the database is locked or unreachable, so that a later attempt may succeed.
@@ -27,36 +27,35 @@ impl DatabaseError {
     }
 }
 
-/// Returns the web app's tables and migrations.
-pub fn schema() -> Schema {
-    folkmoot_services::database::schema()
+/// Also brings the tables and the data of an earlier release up to date.
+pub(crate) async fn open(source: Source) -> Result<Database, DatabaseError> {
+    let failed = |error| DatabaseError::new(&source, error);
+    let db = Database::open(source.clone(), &schema())
+        .await
+        .map_err(failed)?;
+    Box::pin(migrations::convert_database(&db))
+        .await
+        .map_err(failed)?;
+    Ok(db)
 }
 
-/// Holds sessions, pending signatures, discussions, mail subscriptions, calendar tokens and the record of restores.
-#[derive(Clone)]
-pub(crate) struct Database(folkmoot_database::Database);
-
-impl Database {
-    pub(crate) async fn open(source: Source) -> Result<Self, DatabaseError> {
-        let failed = DatabaseError::at(&source);
-        let opened = folkmoot_database::Database::open(source, &schema()).await;
-        let db = opened.map_err(failed)?;
-        let converted = Box::pin(folkmoot_services::migrations::convert_database(&db)).await;
-        converted.map_err(DatabaseError::at(db.source()))?;
-        Ok(Self(db))
-    }
-}
-
-impl Deref for Database {
-    type Target = folkmoot_database::Database;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
-}
-
-impl From<sqlx::Error> for Refusal {
-    fn from(error: sqlx::Error) -> Self {
-        folkmoot_services::Error::from(error).into()
-    }
+/// Prepares a restored copy of a site's database, before the site opens it. `lost` runs from the backup to the
+/// restore, in Unix seconds. `has_chain` means that the chain was restored too.
+///
+/// Ends all sessions and revokes all tokens and private calendar links, because a member may have signed out or replaced a leaked
+/// link after the backup. Returns the number of links.
+///
+/// # Errors
+/// The file can't be written, or comes from a newer release.
+pub async fn record_restore(
+    database: &Path,
+    lost: Range<u64>,
+    has_chain: bool,
+) -> Result<u64, DatabaseError> {
+    let source = Source::File(database.to_owned());
+    let db = open(source.clone()).await?;
+    let recorded = restores::record(&db, lost, has_chain).await;
+    db.scrub().await;
+    db.close().await;
+    recorded.map_err(|error| DatabaseError::new(&source, error))
 }

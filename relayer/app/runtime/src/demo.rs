@@ -1,12 +1,35 @@
-//! The tasks that the demo's story has prepared for its visitors.
+//! Connects a demo site to the story that plays its members.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use folkmoot_rules::ProposalId;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_rules::{ProposalId, Seconds};
 use tokio::sync::{mpsc, oneshot};
 
-use super::Pages;
+/// A command that a visitor can give to a demo site.
+#[derive(Debug, Clone)]
+pub enum PlaygroundCommand {
+    /// Give this name and wallet a seat in a group that has an open proposal.
+    Seat(String, Wallet),
+    /// Advance the chain's clock.
+    Forward(Seconds),
+    /// Produce this many blocks.
+    Mine(u64),
+    /// Send coins to this address.
+    Coins(String),
+}
+
+type PlaygroundRequest = (PlaygroundCommand, oneshot::Sender<Result<(), String>>);
+
+/// Receives playground commands, each with a channel for reporting success or an error.
+pub type PlaygroundCommands = mpsc::Receiver<PlaygroundRequest>;
+
+type DemoVisit = oneshot::Sender<Result<String, String>>;
+
+/// Receives a channel for each visitor who enters the demo. Reply with an error, or with the Ethereum private key, in
+/// hexadecimal, of the member whom the visitor becomes.
+pub type DemoVisits = mpsc::Receiver<DemoVisit>;
 
 /// One visitor's tasks. Each is a proposal, with its group's address.
 #[derive(Debug, Clone)]
@@ -37,38 +60,53 @@ pub struct DemoRepeat {
     pub reply_to: oneshot::Sender<Result<(), String>>,
 }
 
-#[derive(Default)]
-pub(crate) struct DemoTour {
-    by_wallet: Mutex<HashMap<String, DemoTasks>>,
-    pub(crate) repeats: OnceLock<mpsc::Sender<DemoRepeat>>,
+/// Receives the visitors who want to repeat a task.
+pub type DemoRepeats = mpsc::Receiver<DemoRepeat>;
+
+/// The site's side of a demo.
+pub struct Demo {
+    pub commands: mpsc::Sender<PlaygroundRequest>,
+    /// If the story has dropped its end, a visitor gets a new key, and a seat through [`PlaygroundCommand::Seat`].
+    pub visits: mpsc::Sender<DemoVisit>,
+    pub repeats: mpsc::Sender<DemoRepeat>,
+    /// By wallet.
+    tasks: Mutex<HashMap<String, DemoTasks>>,
 }
 
-impl DemoTour {
-    pub(crate) fn tasks_of(&self, wallet: &str) -> Option<DemoTasks> {
-        self.repeats.get()?;
-        let all = self.by_wallet.lock();
-        let all = all.unwrap_or_else(PoisonError::into_inner);
-        all.get(wallet).cloned()
-    }
+/// The story's side of a demo.
+pub struct DemoRequests {
+    pub commands: PlaygroundCommands,
+    pub visits: DemoVisits,
+    pub repeats: DemoRepeats,
 }
 
-impl Pages {
-    /// Receives the visitors who want to repeat a task. Only the first caller receives them.
-    pub fn receive_demo_repeats(&self) -> mpsc::Receiver<DemoRepeat> {
-        let (sender, repeats) = mpsc::channel(1);
-        self.0.demo_tour.repeats.get_or_init(|| sender);
-        repeats
+impl Demo {
+    pub fn new() -> (Arc<Self>, DemoRequests) {
+        let (commands, visits, repeats) = (mpsc::channel(1), mpsc::channel(1), mpsc::channel(1));
+        let demo = Self {
+            commands: commands.0,
+            visits: visits.0,
+            repeats: repeats.0,
+            tasks: Mutex::default(),
+        };
+        let requests = DemoRequests {
+            commands: commands.1,
+            visits: visits.1,
+            repeats: repeats.1,
+        };
+        (Arc::new(demo), requests)
     }
 
-    /// Returns what [`Pages::set_demo_tasks`] was last given for a wallet.
-    pub fn demo_tasks(&self, wallet: &str) -> Option<DemoTasks> {
-        self.0.demo_tour.tasks_of(wallet)
+    pub fn tasks_of(&self, wallet: &str) -> Option<DemoTasks> {
+        self.tasks().get(wallet).cloned()
     }
 
-    /// Shows these tasks to a visitor of the demo.
-    pub fn set_demo_tasks(&self, wallet: &str, tasks: DemoTasks) {
-        let all = self.0.demo_tour.by_wallet.lock();
-        let mut all = all.unwrap_or_else(PoisonError::into_inner);
-        all.insert(wallet.to_owned(), tasks);
+    /// Shows these tasks to a visitor.
+    pub fn assign(&self, wallet: &str, tasks: DemoTasks) {
+        self.tasks().insert(wallet.to_owned(), tasks);
+    }
+
+    fn tasks(&self) -> MutexGuard<'_, HashMap<String, DemoTasks>> {
+        self.tasks.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

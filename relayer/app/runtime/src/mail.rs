@@ -1,47 +1,43 @@
-//! Gives `folkmoot-mail` the site's state, and the texts that mail shares with the pages.
+//! Sends a site's mail, and gives `folkmoot-mail` the site's state.
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use folkmoot_api::wallet::Wallet;
+use folkmoot_database::Database;
 use folkmoot_hub::Hub;
-use folkmoot_journal::{Group, Model, Proposal};
-use folkmoot_mail::{MeetingNotice, Outbox, View};
+use folkmoot_journal::Model;
+use folkmoot_mail::{Failure, Letter, Outbox, View, trial};
 use folkmoot_protocol::intake::Problem;
-use folkmoot_services::database::Database;
 use folkmoot_services::invitations::InvitationCache;
-use folkmoot_services::meetings::MeetingRecord;
-use folkmoot_services::notices::{Notice, Reader, host};
+use folkmoot_services::mail::Cause;
+use folkmoot_services::notices::host;
 use folkmoot_words::Words;
 use tokio::sync::watch;
 
-use super::{inbox, meeting_file, proposal_mail};
-use crate::meetings::notice;
-use crate::recovery::short_code;
-use crate::request::RequestContext;
-use crate::site::{Pages, Site};
+use crate::site::Site;
 
-impl Pages {
+impl Site {
     /// Sends all mail that is due. Mail that fails is tried again by a later call, after a wait that doubles each time.
-    pub async fn send_mail(&self) {
+    pub async fn send_mail(self: &Arc<Self>) {
         // The host isn't asked to download a copy that is about to be mailed.
-        self.0.check_offsite().await;
-        self.0.mailer.send_due(self.0.clone()).await;
-    }
-
-    /// Returns how often [`Self::send_mail`] has worked out a subscriber's notices.
-    pub fn mail_visits(&self) -> u64 {
-        self.0.mailer.visits()
-    }
-
-    /// Returns how often [`Self::send_mail`] has checked a group for mail to people who haven't signed in.
-    pub fn mail_list_visits(&self) -> u64 {
-        self.0.mailer.list_visits()
+        self.check_offsite().await;
+        self.mailer.send_due(self.clone()).await;
     }
 
     /// A process that doesn't lead calls this instead of [`Self::send_mail`].
     pub async fn leave_mail_to_leader(&self) {
-        self.0.mailer.leave_to_leader(&*self.0).await;
+        self.mailer.leave_to_leader(self).await;
+    }
+
+    /// The outbox remembers the outcome for the health check. An error is a sentence for the host.
+    pub async fn send_test_mail(&self, words: &Words, to: &str) -> Result<(), String> {
+        let letter = Letter::test(words, self.url(), to);
+        let sent = self.outbox.send_test(&letter).await;
+        sent.map_err(|(failure, reply)| match failure {
+            Failure::Paused(pause) if pause.cause == Cause::Pace => pause.cause.sentence(words),
+            Failure::Paused(pause) => trial::with_detail(words, Some(pause.cause), &reply),
+            _ => trial::with_detail(words, None, &reply),
+        })
     }
 }
 
@@ -85,12 +81,8 @@ impl folkmoot_mail::Site for Site {
             .is_some_and(|hub| hub.caller_or_former(wallet, None).is_ok())
     }
 
-    fn short_code(&self, wallet: &Wallet) -> String {
-        short_code(wallet)
-    }
-
     fn visitors_view(self: Arc<Self>, words: &Words) -> Box<dyn View> {
-        Box::new(RequestContext::about_wallet(&self, "", words))
+        (self.mail_view)(self.public_visit(words))
     }
 
     async fn members_view(
@@ -99,31 +91,7 @@ impl folkmoot_mail::Site for Site {
         words: &Words,
         db: &Database,
     ) -> Result<Box<dyn View>, Problem> {
-        let req = RequestContext::on_behalf_of_through(&self, wallet, words, db).await?;
-        Ok(Box::new(req))
-    }
-}
-
-#[async_trait]
-impl View for RequestContext {
-    fn reader(&self) -> Reader<'_> {
-        Self::reader(self)
-    }
-
-    async fn notices(&self, db: &Database) -> Result<Vec<Notice>, Problem> {
-        Ok(inbox::all_from(self, Some(db)).await?)
-    }
-
-    fn effects(&self, group: &Group, proposal: &Proposal) -> Vec<String> {
-        proposal_mail::lines(self, group, proposal)
-    }
-
-    async fn meeting(&self, group: &Group, id: i64) -> Result<MeetingNotice, Problem> {
-        let (meeting, _) = MeetingRecord::read(self.services(), group, id).await?;
-        Ok(MeetingNotice {
-            heading: notice::heading(self, &meeting),
-            text: notice::text(self, group, id).await?,
-            calendar: meeting_file(self, group, &meeting),
-        })
+        let visit = self.visit_through(wallet, words, db).await?;
+        Ok((self.mail_view)(visit))
     }
 }

@@ -1,126 +1,172 @@
-//! Opens the web app, and connects it to the program that runs it.
+//! Builds a site.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Weak};
 
-use folkmoot_database::Source;
-use folkmoot_hub::{Hub, OnDemand};
-use folkmoot_journal::Model;
-use folkmoot_mail::{Mail, Mailer, Outbox, health};
+use folkmoot_chain::clock::wait_for;
+use folkmoot_database::{Database, Source};
+use folkmoot_engine::{Connection, Connector};
+use folkmoot_hub::internal::Opaque;
+use folkmoot_mail::{Mailer, Outbox, health};
 use folkmoot_services::caches::Caches;
-use folkmoot_services::health::Checks;
-use folkmoot_services::invitations::forget_unclaimed;
 use folkmoot_services::migrations::{GroupMigrations, close_groups};
-use folkmoot_services::register::{AllowanceReasons, Registers, unsigned};
+use folkmoot_services::register::{Registers, default_to_members};
 use folkmoot_services::remote::{Copies, Exchange};
-use folkmoot_services::sessions::MemberCredentials;
-use folkmoot_services::{api_tokens, file_store, restores};
-use tokio::sync::{Notify, mpsc, watch};
+use folkmoot_services::restores::{self, Restore};
+use folkmoot_services::restrictions::Restrictions;
+use folkmoot_services::sessions::{MemberCredentials, TokenStore};
+use tokio::sync::Notify;
 
-use crate::site::SiteState;
-use crate::site::database::{Database, DatabaseError};
-use crate::site::demo_tasks::DemoTour;
-use crate::site::host::Host;
-use crate::site::intake::Intake;
-use crate::site::logo_cache::LogoCache;
-use crate::site::renderer::Renderer;
-use crate::site::seat_summary::SeatSummaries;
-use crate::site::stream_limits::StreamLimits;
-use crate::site::token::Tokens;
-use crate::site::{ChainEndpoints, DemoVisits, Pages, PlaygroundCommands, Settings, Site};
+use crate::database::{self, DatabaseError};
+use crate::error::OpenError;
+use crate::founding::{self, BallotBoxes, GroupCode};
+use crate::hooks::Hooks;
+use crate::host::Host;
+use crate::journal::Indexer;
+use crate::logo_cache::LogoCache;
+use crate::options::Options;
+use crate::site::{Site, SiteState};
 
-impl Pages {
-    /// Opens the web app's database. Pages always show the latest value of `model`.
-    ///
-    /// # Errors
-    /// The database can't be opened.
-    pub async fn open(
-        settings: Settings,
-        model: watch::Receiver<Arc<Model>>,
-        hub: Option<Arc<Hub>>,
-        intake: impl Intake + 'static,
-    ) -> Result<Self, DatabaseError> {
-        let database = Source::File(settings.database.clone());
-        Self::open_at(database, settings, model, hub, intake).await
-    }
+/// The database, and the parts of it that a site keeps in memory.
+struct Stored {
+    db: Database,
+    registers: Arc<Registers>,
+    copies: Arc<Copies>,
+    logos: Arc<LogoCache>,
+    restores: Vec<Restore>,
+    migrations: GroupMigrations,
+}
 
-    /// Like [`Pages::open`], with a database other than [`Settings::database`].
-    ///
-    /// # Errors
-    /// The database can't be opened.
-    pub async fn open_at(
-        database: Source,
-        settings: Settings,
-        model: watch::Receiver<Arc<Model>>,
-        hub: Option<Arc<Hub>>,
-        intake: impl Intake + 'static,
-    ) -> Result<Self, DatabaseError> {
-        let db = Database::open(database).await?;
-        let restores = restores::all(&db).await;
-        let logos = Arc::<LogoCache>::default();
+impl Stored {
+    async fn load(source: &Source, registers: &Arc<Registers>) -> Result<Self, DatabaseError> {
+        let db = database::open(source.clone()).await?;
+        let failed = |error| DatabaseError::new(source, error);
+        let (copies, logos) = (Arc::<Copies>::default(), Arc::<LogoCache>::default());
         // If this fails, the first request tries again.
         drop(logos.refresh(&db).await);
         // Without these, a private group would be shown as public.
-        let registers = Arc::<Registers>::default();
-        (registers.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
-        let restrictions = registers.restrictions.refresh(&db).await;
-        restrictions.map_err(DatabaseError::at(db.source()))?;
-        let copies = Arc::<Copies>::default();
-        (copies.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
-        let caches = Arc::<Caches>::default();
-        let exchange = Exchange::new((*db).clone(), &registers, &copies, &caches, model.clone());
-        let checks = Checks::default();
-        checks.watch("registers", {
-            let (registers, model) = (Arc::clone(&registers), model.clone());
-            move || {
-                let chain = Arc::clone(&model.borrow());
-                registers.check(&chain)
-            }
-        });
-        let outbox = Outbox::new(settings.mail.clone(), &settings.origin, intake.clock());
-        let outbox = Arc::new(outbox);
-        let watched = Arc::clone(&outbox);
-        checks.watch(health::NAME, move || health::check(&watched));
-        Ok(Self(Arc::new(Site::from(SiteState {
-            restores: restores.map_err(DatabaseError::at(db.source()))?,
-            tokens: Tokens::new(&db),
-            member_credentials: MemberCredentials::default(),
+        registers.refresh(&db).await.map_err(failed)?;
+        registers.restrictions.refresh(&db).await.map_err(failed)?;
+        copies.refresh(&db).await.map_err(failed)?;
+        Ok(Self {
+            restores: restores::all(&db).await.map_err(failed)?,
+            migrations: GroupMigrations::load(&db, registers)
+                .await
+                .map_err(failed)?,
+            registers: Arc::clone(registers),
             db,
-            checks,
-            backups: OnceLock::new(),
-            logos,
-            caches,
-            seat_summaries: SeatSummaries::default(),
-            registers,
             copies,
-            exchange: Arc::new(exchange),
-            allowance_reasons: AllowanceReasons::default(),
-            streams: StreamLimits::new(settings.max_streams),
-            is_stopping: watch::Sender::new(false),
-            renderer: Renderer::new(),
-            outbox,
-            mailer: Mailer::default(),
-            pairing_news: Notify::new(),
-            settings,
-            model,
-            hub,
-            on_demand: OnceLock::new(),
-            intake: Box::new(intake),
-            model_with_dropped: OnceLock::new(),
-            host: OnceLock::new(),
-            playground: OnceLock::new(),
-            demo_visits: OnceLock::new(),
-            demo_tour: DemoTour::default(),
-            endpoints: watch::Sender::new(None),
-        }))))
+            logos,
+        })
     }
+}
 
-    /// Returns the conversions of stored data that must run before the web app gets its first model.
+impl Site {
+    /// Builds a site on an engine that isn't running yet. It waits for a database that is locked or unreachable.
     ///
     /// # Errors
-    /// The database can't be read.
-    pub async fn migrations(&self) -> Result<GroupMigrations, DatabaseError> {
-        let loaded = GroupMigrations::load(&self.0.db, &self.0.registers).await;
-        loaded.map_err(DatabaseError::at(self.0.db.source()))
+    /// A failure that waiting can't fix.
+    pub async fn open(connector: Connector, options: Options) -> Result<Arc<Self>, OpenError> {
+        let clock = Arc::clone(&connector.engine().context().clock);
+        let restrictions = Restrictions::new(options.journal.dropped.clone(), Arc::clone(&clock));
+        let addresses = options.host.as_ref().map(|host| host.addresses());
+        let registers = Arc::new(Registers::new(restrictions, addresses));
+        let load = || Box::pin(Stored::load(&options.database, &registers));
+        let is_transient = DatabaseError::is_transient;
+        let stored = wait_for("the web app's database", clock.as_ref(), is_transient, load).await?;
+
+        let commons = options.commons.clone();
+        let site = Arc::new_cyclic(|site| Self::assemble(site, connector, stored, options));
+        site.watch_health();
+        site.transport.load().await;
+        Box::pin(site.open_commons(&commons)).await?;
+        if let Some(host) = &site.host {
+            Box::pin(site.guard_own_chain(host.as_ref())).await?;
+        }
+        site.prepare_backups().await;
+        Ok(site)
+    }
+
+    /// The engine and the commons get a weak pointer to the site, because the site holds them.
+    fn assemble(site: &Weak<Self>, connector: Connector, stored: Stored, options: Options) -> Self {
+        let Stored {
+            db,
+            registers,
+            copies,
+            logos,
+            restores,
+            migrations,
+        } = stored;
+        let (engine, settings) = (connector.engine().clone(), options.settings);
+        let context = engine.context().clone();
+        let indexer = Indexer::new(options.journal, context.clone(), Some(migrations));
+        let (model, caches) = (indexer.model(), Arc::<Caches>::default());
+        let exchange = Exchange::new(db.clone(), &registers, &copies, &caches, model.clone());
+        let exchange = Arc::new(exchange);
+        let hooks = Hooks::new(Weak::clone(site), &registers, &exchange, &restores);
+        let Connection { intake, links } = connector.connect(Some(Arc::new(hooks)));
+        let relayer = crate::commons::Relayer {
+            site: Weak::clone(site),
+            context: context.clone(),
+            intake: intake.clone(),
+            registers: Arc::clone(&registers),
+            own_chain: options.host.is_some().then(|| model.clone()),
+        };
+        let outbox = Outbox::new(options.mail, &settings.origin, Arc::clone(&context.clock));
+        Self(Opaque::new(SiteState {
+            on_demand: relayer.on_demand(options.commons, model.clone()),
+            boxes: BallotBoxes::new(context.client.clone(), intake.clone()),
+            code: GroupCode::new(context.client.clone(), intake.clone(), settings.code_id),
+            foundings: founding::rate_limit(),
+            tokens: TokenStore::new(db.clone()),
+            member_credentials: MemberCredentials::default(),
+            pairing_news: Notify::new(),
+            outbox: Arc::new(outbox),
+            mailer: Mailer::default(),
+            mail_view: options.mail_view,
+            host: options.host,
+            backups: options.backups,
+            demo: options.demo,
+            checks: options.checks,
+            clock: Arc::clone(&context.clock),
+            client: context.client.clone(),
+            transport: links,
+            settings,
+            engine,
+            intake,
+            indexer,
+            model,
+            copies,
+            exchange,
+            db,
+            registers,
+            logos,
+            caches,
+            restores,
+        }))
+    }
+
+    fn watch_health(&self) {
+        let (registers, model) = (Arc::clone(&self.registers), self.model.clone());
+        self.checks.watch("registers", move || {
+            let chain = Arc::clone(&model.borrow());
+            registers.check(&chain)
+        });
+        let outbox = Arc::clone(&self.outbox);
+        self.checks
+            .watch(health::NAME, move || health::check(&outbox));
+    }
+
+    /// Makes new groups members-only, and has the chain apply the site's suspensions and keep private texts out.
+    async fn guard_own_chain(self: &Arc<Self>, host: &dyn Host) -> Result<(), OpenError> {
+        let existing = folkmoot_founding::all_groups(&self.client).await?;
+        let stored = default_to_members(&self.registers, &self.db, &existing).await;
+        stored.map_err(|error| DatabaseError::new(self.db.source(), error))?;
+        self.close_groups(&host.closed_groups()).await?;
+        let registers = Arc::clone(&self.registers);
+        let is_suspended = move |group: &str| registers.restrictions.is_suspended(group);
+        host.filter_submissions(Box::new(is_suspended), self.text_check());
+        host.set_suspensions(self.registers.restrictions.periods());
+        Ok(())
     }
 
     /// Makes the groups of a chain that an earlier release had closed members-only.
@@ -128,113 +174,8 @@ impl Pages {
     /// # Errors
     /// The database can't be written.
     pub async fn close_groups(&self, groups: &[String]) -> Result<(), DatabaseError> {
-        let db = &self.0.db;
-        let closed = async {
-            close_groups(db, groups).await?;
-            self.0.registers.refresh(db).await
-        };
-        closed.await.map_err(DatabaseError::at(db.source()))
-    }
-
-    /// Returns when the site's own chain was last restored from a backup, in Unix seconds.
-    pub fn chain_restored_at(&self) -> Option<u64> {
-        let of_chain = self.0.restores.iter().filter(|restore| restore.has_chain);
-        of_chain.map(|restore| restore.restored_at).max()
-    }
-
-    /// Returns the list of health checks.
-    pub fn checks(&self) -> &Checks {
-        &self.0.checks
-    }
-
-    /// Returns the public address of the web app.
-    pub fn url(&self) -> &str {
-        &self.0.settings.origin
-    }
-
-    /// Deletes expired sessions and signing requests from the database, the sessions of dropped wallets, texts that
-    /// were never signed, and the details of invited people who never joined. Errors are logged.
-    pub async fn prune_sessions(&self) {
-        let (tokens, now) = (&self.0.tokens, self.0.intake.now());
-        let model = self.0.exchange.chain();
-        drop(tokens.prune(now).await);
-        drop(tokens.review_sessions(&model, now).await);
-        drop(api_tokens::prune(&self.0.db, &model, now).await);
-        if let Some(node) = self.0.intake.chain() {
-            let reasons = &self.0.allowance_reasons;
-            drop(
-                reasons
-                    .publish(&self.0.db, &self.0.registers, &model, node)
-                    .await,
-            );
-        }
-        drop(unsigned::delete_expired(&self.0.db, &self.0.registers, &model).await);
-        drop(file_store::discard_abandoned(&self.0.db, now).await);
-        self.0.check_storage().await;
-        drop(forget_unclaimed(&self.0.db, &self.0.registers, &model).await);
-        self.0.review_partner_votes().await;
-        self.0.db.scrub().await;
-    }
-
-    /// Ends the event streams of open pages, and any that open later. A server that is stopping would otherwise wait for them.
-    pub fn close_streams(&self) {
-        self.0.is_stopping.send_replace(true);
-        self.0.outbox.stop();
-    }
-
-    /// Uses other mail settings from the next message on.
-    pub fn set_mail(&self, mail: Option<Mail>) {
-        self.0.outbox.configure(mail);
-    }
-
-    /// Logs in to the mail server if its settings are untried or have been failing, for the health check.
-    pub async fn check_mail(&self) {
-        self.0.outbox.check().await;
-    }
-
-    /// Connects the web app to a site that runs its own chain. Only the first call has an effect.
-    pub fn set_host(&self, host: Arc<dyn Host>) {
-        let host = self.0.host.get_or_init(|| host);
-        self.0.registers.addresses.get_or_init(|| host.addresses());
-        host.filter_submissions(self.suspension_check(), self.text_check());
-        let restrictions = &self.0.registers.restrictions;
-        host.set_suspensions(restrictions.periods());
-        let clock = self.0.intake.clock();
-        restrictions.set_uptime(Box::new(move || clock.uptime()));
-    }
-
-    /// Lets joint ventures switch on shared resources. Only the first call has an effect.
-    pub fn set_on_demand(&self, commons: Arc<OnDemand>) {
-        self.0.on_demand.get_or_init(|| commons);
-    }
-
-    /// Returns what [`Pages::set_on_demand`] was given.
-    pub fn on_demand(&self) -> Option<&Arc<OnDemand>> {
-        self.0.on_demand.get()
-    }
-
-    /// Enables the playground, where anybody can ask for a seat and advance time on this node's chain. Only the first
-    /// caller receives commands.
-    pub fn open_playground(&self, node: &str) -> PlaygroundCommands {
-        let (sender, commands) = mpsc::channel(1);
-        if self.0.playground.set(sender).is_ok() {
-            self.suggest_chain(ChainEndpoints::new(node, node));
-        }
-        commands
-    }
-
-    /// Lets the caller choose the member whom each visitor of the demo becomes. Otherwise a visitor gets a new key, and
-    /// a seat through [`crate::PlaygroundCommand::Seat`]. Only the first caller receives visits, and only while the playground
-    /// is open.
-    pub fn receive_demo_visits(&self) -> DemoVisits {
-        let (sender, visits) = mpsc::channel(1);
-        self.0.demo_visits.get_or_init(|| sender);
-        visits
-    }
-
-    /// Makes the pages ask Keplr to add the chain, which Keplr needs before it signs for a chain that it doesn't know.
-    /// A later call replaces the addresses.
-    pub fn suggest_chain(&self, endpoints: ChainEndpoints) {
-        self.0.endpoints.send_replace(Some(endpoints));
+        let failed = |error| DatabaseError::new(self.db.source(), error);
+        close_groups(&self.db, groups).await.map_err(failed)?;
+        self.registers.refresh(&self.db).await.map_err(failed)
     }
 }

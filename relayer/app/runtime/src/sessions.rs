@@ -1,27 +1,29 @@
-//! Sign-ins. The session cookie is a [token](super::token).
+//! Sign-ins. The session cookie is a token in the [`TokenStore`](folkmoot_services::sessions::TokenStore).
 
 use folkmoot_hub::Claims;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
+use folkmoot_services::Error;
+use folkmoot_services::secret::id_of;
+use folkmoot_services::sessions::Expiring;
 use serde::{Deserialize, Serialize};
 
-use super::token::{Expiring, Tokens, id_of};
-use super::user_agent::UserAgent;
-use crate::error::Refusal;
+use crate::site::Site;
+use crate::user_agent::UserAgent;
 
 /// How long a sign-in with a passkey or a wallet lasts, from its start or its last renewal.
-pub(crate) const SESSION_LIFETIME: Seconds = Seconds::days(30);
+pub const SESSION_LIFETIME: Seconds = Seconds::days(30);
 /// Opening a page renews a session at most this often, because a renewal writes to the database.
 const RENEWAL_INTERVAL: Seconds = Seconds::days(1);
 /// A voting card is used on other people's devices, so its session ends soon even if nobody signs out.
-pub(crate) const CARD_LIFETIME: Seconds = Seconds::minutes(15);
+pub const CARD_LIFETIME: Seconds = Seconds::minutes(15);
 /// An account's session is short, because the identity provider doesn't report that it has disabled an account.
 const ACCOUNT_LIFETIME: Seconds = Seconds::hours(1);
 
 /// Who has signed in. It is stored as JSON.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Session {
+pub enum Session {
     /// A wallet without a device: a session that an earlier release stored, or the reader of a mail or a feed.
     Wallet(String),
     Device(Device),
@@ -34,11 +36,11 @@ pub(crate) enum Session {
 
 /// A browser in which a wallet has signed in.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Device {
+pub struct Device {
     wallet: String,
-    pub(crate) agent: UserAgent,
+    pub agent: UserAgent,
     /// The relayer's wall clock, in Unix seconds.
-    pub(crate) signed_in_at: u64,
+    pub signed_in_at: u64,
     /// Like `signed_in_at`. `None` until the first renewal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     renewed_at: Option<u64>,
@@ -47,7 +49,7 @@ pub(crate) struct Device {
     height: u64,
     /// Whether the key is on a voting card. Only the browser can tell.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_card: bool,
+    pub is_card: bool,
 }
 
 impl Expiring for Session {
@@ -73,7 +75,7 @@ impl Expiring for Session {
 
 impl Session {
     /// Returns the session to store in place of this one, if a renewal is due. Cards and accounts are never renewed.
-    pub(crate) fn renewed(&self, now: u64) -> Option<Self> {
+    pub fn renewed(&self, now: u64) -> Option<Self> {
         let Self::Device(device) = self else {
             return None;
         };
@@ -88,7 +90,7 @@ impl Session {
     }
 
     /// Returns the wallet that signed in, or `None` for an account.
-    pub(crate) fn wallet(&self) -> Option<&str> {
+    pub fn wallet(&self) -> Option<&str> {
         match self {
             Self::Wallet(wallet) | Self::Device(Device { wallet, .. }) => Some(wallet),
             Self::Account { .. } => None,
@@ -97,7 +99,7 @@ impl Session {
 }
 
 impl Device {
-    pub(crate) fn new(wallet: &str, agent: UserAgent, model: &Model, now: u64) -> Self {
+    pub fn new(wallet: &str, agent: UserAgent, model: &Model, now: u64) -> Self {
         Self {
             wallet: wallet.to_owned(),
             agent,
@@ -124,36 +126,33 @@ fn groups_of(model: &Model, wallet: &str) -> Vec<String> {
     held.map(|(group, _)| group.address().to_owned()).collect()
 }
 
-impl Tokens {
+impl Site {
     /// Returns the session that a cookie stands for, unless it has ended, and the sum of the registers' versions.
-    pub(crate) async fn session(
+    pub async fn session(
         &self,
         cookie: &str,
         model: &Model,
-        now: u64,
-    ) -> Result<Option<(Session, i64)>, Refusal> {
-        let Some((session, sum_of_versions)) = self.get_with_versions(cookie, now).await? else {
+    ) -> Result<Option<(Session, i64)>, Error> {
+        let Some((session, sum_of_versions)) =
+            self.tokens.get_with_versions(cookie, self.now()).await?
+        else {
             return Ok(None);
         };
-        let is_valid = self.review(&id_of(cookie), &session, model).await?;
+        let is_valid = self.review_session(&id_of(cookie), &session, model).await?;
         Ok(is_valid.then_some((session, sum_of_versions)))
     }
 
     /// Returns a wallet's sessions with their IDs, most recently started or renewed first.
-    pub(crate) async fn sessions_of(
-        &self,
-        wallet: &str,
-        now: u64,
-    ) -> Result<Vec<(String, Session)>, Refusal> {
-        let mut all = self.all::<Session>(now).await?;
+    pub async fn sessions_of(&self, wallet: &str) -> Result<Vec<(String, Session)>, Error> {
+        let mut all = self.tokens.all::<Session>(self.now()).await?;
         all.retain(|(_, session)| session.wallet() == Some(wallet));
         Ok(all)
     }
 
     /// Reviews every session. Without this, an idle device could miss both its wallet's admission and its removal.
-    pub(crate) async fn review_sessions(&self, model: &Model, now: u64) -> Result<(), Refusal> {
-        for (id, session) in self.all::<Session>(now).await? {
-            self.review(&id, &session, model).await?;
+    pub(crate) async fn review_sessions(&self, model: &Model) -> Result<(), Error> {
+        for (id, session) in self.tokens.all::<Session>(self.now()).await? {
+            self.review_session(&id, &session, model).await?;
             tokio::task::yield_now().await;
         }
         Ok(())
@@ -161,7 +160,12 @@ impl Tokens {
 
     /// Records the groups of a session's wallet. If the wallet was dropped and has no seat left, deletes the session
     /// and returns false.
-    async fn review(&self, id: &str, session: &Session, model: &Model) -> Result<bool, Refusal> {
+    async fn review_session(
+        &self,
+        id: &str,
+        session: &Session,
+        model: &Model,
+    ) -> Result<bool, Error> {
         let height = model.now.height.0;
         let device = match session {
             // A process that is catching up may not have seen the wallet's admission yet.
@@ -170,7 +174,7 @@ impl Tokens {
         };
         let groups = groups_of(model, &device.wallet);
         if groups.is_empty() && device.was_dropped(model) {
-            self.remove(id).await?;
+            self.tokens.remove(id).await?;
             return Ok(false);
         }
         if !groups.is_empty() && groups != device.groups {
@@ -179,7 +183,7 @@ impl Tokens {
                 height,
                 ..device.clone()
             };
-            self.replace(id, &Session::Device(device)).await?;
+            self.tokens.replace(id, &Session::Device(device)).await?;
         }
         Ok(true)
     }

@@ -34,7 +34,7 @@ pub struct UserAgent {
 }
 
 impl UserAgent {
-    pub(crate) fn name(&self, words: &Words) -> String {
+    pub fn name(&self, words: &Words) -> String {
         match (self.browser.as_deref(), self.system.as_deref()) {
             (Some(browser), Some(system)) => {
                 say!(words, "device-name", browser = browser, system = system)

@@ -29,7 +29,7 @@ pub use base::{
     addresses, api_tokens, backups, caches, chain_access, committees, database, devices,
     file_store, group_names, health, last_refresh, mail, member_names, membership, off_chain,
     paging, paths, permissions, proposal_content, query, register, restore_code, restores,
-    restrictions, secret, sessions, shared_costs, site_names,
+    restrictions, secret, sessions, shared_costs, short_code, site_names,
 };
 pub use books::account_lines::dues_cache;
 pub use books::history::cache as ledger_cache;

@@ -134,7 +134,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         hide_shutdown();
         return Ok(());
     }
-    serve(&host, args.story, chain_config.is_none(), &open, output).await
+    serve(&host, args.story, &open, output).await
 }
 
 async fn play_on_two_sites(args: &Args, output: &mut Output) -> Result<(), CliError> {
@@ -163,7 +163,7 @@ async fn play_on_two_sites(args: &Args, output: &mut Output) -> Result<(), CliEr
         output.line(&format!("\n{heading}"))?;
     }
     for site in both {
-        let (group, url) = (site.club_name(), site.pages.url());
+        let (group, url) = (site.club_name(), site.url());
         if output.is_json() {
             output.object(&serde_json::json!({ "step": "pages", "url": url, "group": group }))?;
         } else {
@@ -178,22 +178,25 @@ async fn play_on_two_sites(args: &Args, output: &mut Output) -> Result<(), CliEr
 async fn serve(
     host: &Rpc,
     story: &Story,
-    is_built_in: bool,
     open: &Endpoints,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    let pages = host.open_pages().await;
-    let pages = pages.map_err(|error| CliError::other("the demo can't start", error))?;
+    let opened = host.open_pages().await;
+    let (site, requests) =
+        opened.map_err(|error| CliError::other("the demo can't start", error))?;
+    let url = site.url().to_owned();
     // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
-    let requests = is_built_in.then(|| pages.open_playground(host.node_url()));
-    let scene = if is_built_in {
-        Scene::after(story, host, &pages, SystemClock.now()).await
-    } else {
-        Ok(Scene::default())
+    let (scene, commands) = match requests {
+        Some(requests) => {
+            let (visits, repeats, today) = (requests.visits, requests.repeats, SystemClock.now());
+            let scene = Scene::after(story, host, site, visits, repeats, today).await;
+            (scene, Some(requests.commands))
+        }
+        None => (Ok(Scene::default()), None),
     };
     let scene = scene.map_err(|error| CliError::other("the demo can't start", error))?;
     if output.is_json() {
-        output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?;
+        output.object(&serde_json::json!({ "step": "pages", "url": url }))?;
     } else {
         let chapters = scene.introduction();
         for chapter in &chapters {
@@ -204,11 +207,10 @@ async fn serve(
         } else {
             "Open this address, and choose \"Try the demo\":"
         };
-        let url = pages.url();
         output.line(&format!("\n{} {url}\n{}", bold(invitation), open.words()))?;
     }
-    if let Some(requests) = requests {
-        tokio::join!(playground::serve(host, requests), scene.serve());
+    if let Some(commands) = commands {
+        tokio::join!(playground::serve(host, commands), scene.serve());
     }
     std::future::pending().await
 }

@@ -65,7 +65,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
     },
     Component {
         file: PAGES,
-        schema: folkmoot_pages::schema,
+        schema: folkmoot_services::database::schema,
         tables: &[
             "posts",
             "files",

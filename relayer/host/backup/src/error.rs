@@ -66,7 +66,7 @@ pub enum BackupError {
     #[error("database {path} is corrupt: {finding}")]
     Corrupt { path: PathBuf, finding: String },
     #[error(transparent)]
-    Pages(#[from] folkmoot_pages::DatabaseError),
+    Pages(#[from] folkmoot_runtime::DatabaseError),
     #[error("PostgreSQL: {0}")]
     Postgres(#[from] sqlx::Error),
     #[error("PostgreSQL's tables can't be created: {0}")]

@@ -266,7 +266,7 @@ impl Loaded {
         Ok(unlinked_accounts)
     }
 
-    /// Like [`folkmoot_pages::record_restore`].
+    /// Like [`folkmoot_runtime::record_restore`].
     pub(crate) async fn record_restore(
         &mut self,
         lost: Range<u64>,
@@ -274,7 +274,11 @@ impl Loaded {
         has_code: bool,
     ) -> Result<u64, BackupError> {
         let links = count(&mut self.0, "calendars").await?;
-        execute(&mut self.0, folkmoot_pages::restore_sql(lost, has_chain)).await?;
+        execute(
+            &mut self.0,
+            folkmoot_services::restores::statements(lost, has_chain),
+        )
+        .await?;
         let tables = table_names(&mut self.0).await?;
         if tables.iter().any(|name| name == "api_tokens") {
             execute(&mut self.0, "DELETE FROM api_tokens".to_owned()).await?;

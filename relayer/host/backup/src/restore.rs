@@ -94,7 +94,7 @@ pub async fn restore(
     let (runs_chain, has_code) = (unpacked.runs_chain, manifest.has(Part::Passphrase));
     if manifest.has(Part::Pages) && !is_move {
         let (pages, lost) = (folder.join(PAGES), manifest.created_at..now);
-        revoked_calendars = folkmoot_pages::record_restore(&pages, lost, runs_chain).await?;
+        revoked_calendars = folkmoot_runtime::record_restore(&pages, lost, runs_chain).await?;
         sqlite::execute(&pages, note_restore_code(has_code))?;
     }
     if manifest.has(Part::Commons) && !is_move {

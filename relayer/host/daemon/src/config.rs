@@ -7,10 +7,12 @@ mod check;
 mod commons;
 mod example;
 mod fees;
+mod keys;
 mod layers;
 mod limits;
 mod links;
 mod site;
+mod tls;
 pub(crate) mod unchecked;
 mod values;
 
@@ -27,7 +29,7 @@ use folkmoot_database::Source;
 use folkmoot_engine::{PeerAddresses, Settings};
 use folkmoot_home::{extract, invalid};
 use folkmoot_journal::Location;
-use folkmoot_pages::ChainEndpoints;
+use folkmoot_runtime::{ChainEndpoints, JournalSettings};
 use serde::Serialize;
 
 use crate::log::LogFormat;
@@ -37,17 +39,14 @@ pub use example::{Known, example};
 pub use folkmoot_engine::links::{ALL_SITES, site_name};
 pub use folkmoot_engine::{Fees, GroupSize};
 pub use folkmoot_home::{ConfigError, HOME_VARIABLE, Home, HomeError, PREFIX, Secret};
+pub use folkmoot_server::{Limits, Links, ProxyHeader};
 use layers::{environment, with_file};
-pub use limits::{Limits, ProxyHeader};
-pub use links::Links;
 pub use site::Site;
 use unchecked::defaults;
 pub use unchecked::{Absent, GROUP_SETTINGS, SETTINGS, Setting, UncheckedConfig, UncheckedGroup};
 
 /// The most groups that one relayer signs for. Each has a task and a key in memory.
 pub const MAX_GROUPS: usize = 1_000;
-/// With this many groups, the relayer stops adding more by itself.
-pub(crate) const MAX_HOSTED: usize = 200;
 
 /// A validated configuration.
 #[derive(Debug, Clone, PartialEq)]
@@ -128,6 +127,34 @@ pub struct GroupAccount {
 }
 
 impl Config {
+    /// Picks out the settings that the relayer's server needs, and reads the certificates.
+    pub(crate) fn server_config(
+        &self,
+        has_own_chain: bool,
+    ) -> Result<folkmoot_server::Config, ConfigError> {
+        Ok(folkmoot_server::Config {
+            engine: self.engine_settings()?,
+            has_own_chain,
+            listen: self.listen,
+            admin_listen: self.admin_listen,
+            tls: tls::acceptor(&self.tls)?,
+            authorities: self.tls.read_authorities()?,
+            limits: self.limits.clone(),
+            links: self.links.clone(),
+        })
+    }
+
+    /// Picks out the settings that the journal's indexer needs.
+    pub(crate) fn journal_settings(&self) -> Result<JournalSettings, ConfigError> {
+        Ok(JournalSettings {
+            location: self.journal()?,
+            snapshot_file: self.database.with_extension("journal.snapshot"),
+            at_once: self.journal_reads(),
+            network: self.commons.as_ref().map(|commons| commons.network.clone()),
+            dropped: self.dropped(),
+        })
+    }
+
     /// Picks out the settings that the engine needs.
     pub(crate) fn engine_settings(&self) -> Result<Settings, ConfigError> {
         Ok(Settings {

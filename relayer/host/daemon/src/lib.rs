@@ -1,7 +1,6 @@
-//! The relayer's server: it wraps [`folkmoot_engine`] in a configuration, a REST API, the web app and the commons.
+//! Assembles a relayer from its configuration: [`folkmoot_server`], with a site, the commons' APIs and webhooks.
 //!
-//! Read a [`config::Config`], set up logging with [`log::start`], and run the relayer with [`relay::start`]. Each endpoint
-//! is a file in [`api`].
+//! Read a [`config::Config`], set up logging with [`log::start`], and run the relayer with [`relay::start`].
 
 pub mod api;
 pub mod coin_names;

@@ -15,11 +15,13 @@ use tracing_subscriber::registry::LookupSpan;
 /// The service name that the collector sees.
 const SERVICE: &str = "folkmoot";
 /// The crates whose spans are exported.
-const TARGETS: [&str; 4] = [
+const TARGETS: [&str; 6] = [
     "folkmoot_daemon",
     "folkmoot_engine",
     "folkmoot_gateway",
     "folkmoot_hub",
+    "folkmoot_runtime",
+    "folkmoot_server",
 ];
 
 /// An exporter of spans.

@@ -1,6 +1,7 @@
 //! Changes a site's mail settings, whether or not it is running.
 
-pub use folkmoot_pages::{Mail, MailError, MailSecurity, MailServer, MailSettings};
+pub use folkmoot_mail::{Mail, MailError, MailSecurity, MailServer};
+pub use folkmoot_runtime::MailSettings;
 
 pub use crate::test_mail::test_through_site;
 use crate::{Settings, SiteError, SiteHome};

@@ -1,10 +1,11 @@
 //! Keeps a running site's settings and its `site.toml` in step, whichever of the two changes.
 
 use std::convert::Infallible;
+use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_pages::Pages;
+use folkmoot_runtime::Site;
 
 use crate::settings::public_url;
 use crate::setup::SiteHost;
@@ -35,24 +36,24 @@ impl SiteHost {
     }
 
     /// Applies the settings that commands can change while the site runs, and sends their test messages.
-    pub(crate) async fn follow_settings(&self, pages: Option<Pages>) -> Infallible {
+    pub(crate) async fn follow_settings(&self, site: Option<Arc<Site>>) -> Infallible {
         let mut applied = None;
         loop {
             SystemClock.next_poll(POLL_INTERVAL).await;
             // Taken first, so that the message uses every setting that was saved before it.
             let test = test_mail::Request::take(&self.home);
             let saved = std::fs::read(self.home.settings_file()).ok();
-            if saved != applied && self.reload_settings(pages.as_ref()) {
+            if saved != applied && self.reload_settings(site.as_deref()) {
                 applied = saved;
             }
             if let Some(test) = test {
-                tokio::spawn(test.answer(self.home.clone(), pages.clone()));
+                tokio::spawn(test.answer(self.home.clone(), site.clone()));
             }
         }
     }
 
     /// Returns false if some settings can't be applied yet.
-    fn reload_settings(&self, pages: Option<&Pages>) -> bool {
+    fn reload_settings(&self, site: Option<&Site>) -> bool {
         // The lock keeps the site's own writes out between reading and comparing.
         let mut current = self.settings();
         let Ok(saved) = Settings::read(&self.home) else {
@@ -75,13 +76,13 @@ impl SiteHost {
 
         let is_mail_changed =
             saved.mail_server != current.mail_server || saved.mail_from != current.mail_from;
-        if is_mail_changed && let Some(pages) = pages {
+        if is_mail_changed && let Some(site) = site {
             let Ok(mail) = mail::effective(&saved, &self.home) else {
                 return false;
             };
             current.mail_server.clone_from(&saved.mail_server);
             current.mail_from.clone_from(&saved.mail_from);
-            pages.set_mail(mail);
+            site.outbox.configure(mail);
             tracing::info!("the mail settings have changed");
         }
         true

@@ -11,9 +11,8 @@ use folkmoot_backup::{BackupService, Layout, backup_before_start};
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::{Config, MAX_GROUPS};
-use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
+use folkmoot_daemon::relay::{self, Hosting, Relay, RelayError, Signers};
 use folkmoot_localnet::{ChainFile, Handle, Hosted};
-use folkmoot_pages::ChainEndpoints;
 use futures::{FutureExt, StreamExt};
 use tokio::sync::Notify;
 
@@ -226,16 +225,19 @@ impl Site {
         loop {
             for group in parts.new_groups().await? {
                 let signer = Arc::clone(&parts.keys.relayer);
-                relay.operate(&group, signer).await?;
+                relay
+                    .operate(&group, signer)
+                    .await
+                    .map_err(RelayError::from)?;
             }
             let failed = relay.stopper();
-            let pages = relay.pages().cloned();
+            let site = relay.site().cloned();
             tokio::select! {
                 () = &mut stop => break,
                 () = failed.cancelled() => break,
                 never = &mut watching_files => match never {},
                 never = catch_up::watch(&host.clock, &relay, parts.chain.caller()) => match never {},
-                never = host.follow_settings(pages) => match never {},
+                never = host.follow_settings(site) => match never {},
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;
@@ -277,11 +279,7 @@ impl Parts {
         let relay = relay::start(&config, signers, environment).await?;
         (self.listen, self.admin_listen) = relay.addresses();
 
-        let url = relay.pages().map(|pages| pages.url()).unwrap_or_default();
-        if let (Some(pages), None) = (relay.pages(), &config.endpoints) {
-            let rpc = format!("{url}/rpc");
-            pages.suggest_chain(ChainEndpoints::new(&rpc, &rpc));
-        }
+        let url = relay.site().map(|site| site.url()).unwrap_or_default();
         let running = Running {
             url: url.to_owned(),
             api: match config.tls.identity {

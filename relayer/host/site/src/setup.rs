@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_chain::clock::{Clock, Suspensions, SystemClock};
 use folkmoot_detail::{Detail, detail};
-use folkmoot_pages::{Host, MailSettings, TextCheck};
+use folkmoot_runtime::{Host, MailSettings, TextCheck};
 use folkmoot_services::addresses::Addresses;
 use folkmoot_services::health::Checks;
 use sha2::{Digest, Sha256};

@@ -2,7 +2,7 @@
 
 use folkmoot_detail::detail;
 use folkmoot_localnet::{TxContent, TxPart};
-use folkmoot_pages::TextCheck;
+use folkmoot_runtime::TextCheck;
 
 pub(crate) struct SubmissionFilter {
     /// Everybody who ever was an operator of the chain.

@@ -3,9 +3,12 @@
 //! The command and the site exchange files in the home folder, which only the host can write. The process that deletes
 //! the request sends the message, so it is sent only once.
 
+use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_pages::Pages;
+use folkmoot_mail::public_address;
+use folkmoot_runtime::Site;
+use folkmoot_words::Words;
 use serde::{Deserialize, Serialize};
 use tracing::warn;
 
@@ -41,15 +44,13 @@ impl Request {
         serde_json::from_slice(&json).ok()
     }
 
-    pub(crate) async fn answer(self, home: SiteHome, pages: Option<Pages>) {
-        let sent = match pages {
-            Some(pages) => pages.send_test_mail(&self.to).await,
-            None => None,
-        };
-        let answer = match sent {
-            Some(Ok(())) => Answer::Sent,
-            Some(Err(problem)) => Answer::Refused(problem),
-            None => Answer::NotTried,
+    pub(crate) async fn answer(self, home: SiteHome, site: Option<Arc<Site>>) {
+        let answer = match site {
+            Some(site) if site.outbox.is_enabled() && public_address(&self.to).is_some() => {
+                let sent = site.send_test_mail(&Words::default(), &self.to).await;
+                sent.map_or_else(Answer::Refused, |()| Answer::Sent)
+            }
+            _ => Answer::NotTried,
         };
         if let Err(error) = write_json(&home, &self.answer_file(), &answer) {
             warn!(%error, "can't report the outcome of a test message");

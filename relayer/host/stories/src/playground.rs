@@ -3,8 +3,8 @@
 use folkmoot_api::charter::Delegating;
 use folkmoot_api::msg::{ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_api::wallet::Holder;
-use folkmoot_pages::{PlaygroundCommand, PlaygroundCommands};
 use folkmoot_rules::{Choice, Ratio, Rule};
+use folkmoot_runtime::demo::{PlaygroundCommand, PlaygroundCommands};
 
 use crate::charters::{INTERNAL, simple};
 use crate::client::group::{Group, spec};

@@ -1,6 +1,8 @@
 //! The groups that the demo's visitors join after a story.
 
-use folkmoot_pages::{DemoVisits, Pages};
+use std::sync::Arc;
+
+use folkmoot_runtime::demo::{DemoRepeats, DemoVisits};
 
 use crate::election::{self, OpenElection};
 use crate::error::StoryResult;
@@ -8,6 +10,7 @@ use crate::food_coop::FoodCoop;
 use crate::food_coop::garden::Garden;
 use crate::food_coop::narration;
 pub use crate::food_coop::narration::Chapter;
+use crate::food_coop::site::Site;
 use crate::host::Host;
 use crate::story::Story;
 use crate::{joint_venture, two_houses};
@@ -24,24 +27,26 @@ enum Groups<'h> {
 
 impl<'h> Scene<'h> {
     /// Creates the groups that go with a story. Only the food co-op moves the clock to the Unix time `today`, because
-    /// the other stories leave open proposals for visitors to explore. The playground must be open.
+    /// the other stories leave open proposals for visitors to explore.
     ///
     /// # Errors
     /// Fails if the host fails, or a vote has an unexpected outcome.
     pub async fn after(
         story: &Story,
         host: &'h dyn Host,
-        pages: &Pages,
+        site: Arc<folkmoot_runtime::Site>,
+        visits: DemoVisits,
+        repeats: DemoRepeats,
         today: u64,
     ) -> StoryResult<Self> {
         let groups = if story.name == joint_venture::STORY.name {
-            let coop = FoodCoop::create(host, pages.clone(), today).await?;
+            let coop = FoodCoop::create(host, Site(site), visits, repeats, today).await?;
             Groups::FoodCoop(Box::new(coop))
         } else if story.name == two_houses::STORY.name {
-            let garden = Garden::create(host, pages.clone()).await?;
-            Groups::Garden(Box::new(garden), pages.receive_demo_visits())
+            let garden = Garden::create(host, &Site(site), repeats).await?;
+            Groups::Garden(Box::new(garden), visits)
         } else if story.name == election::STORY.name {
-            Groups::Election(Box::new(OpenElection::create(host, pages).await?))
+            Groups::Election(Box::new(OpenElection::create(host, visits).await?))
         } else {
             return Ok(Self::default());
         };

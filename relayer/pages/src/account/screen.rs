@@ -2,15 +2,15 @@
 
 use askama::Template;
 use folkmoot_api::wallet::Holder;
+use folkmoot_runtime::UserAgent;
+use folkmoot_runtime::sessions::{CARD_LIFETIME, SESSION_LIFETIME, Session};
 use folkmoot_services::hosting::has_spare_key;
+use folkmoot_services::secret::id_of;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::recovery::moving;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::sessions::{CARD_LIFETIME, SESSION_LIFETIME, Session};
-use crate::site::token::id_of;
-use crate::site::user_agent::UserAgent;
 use crate::ui::{Avatar, Icon, Page};
 use crate::{paths, signing};
 
@@ -144,7 +144,7 @@ async fn memberships(req: &RequestContext, own_key: &str) -> Result<Vec<Membersh
 /// seat without asking them.
 async fn devices(req: &RequestContext, wallet: &str) -> Result<Vec<SignedInDevice>, Refusal> {
     let (words, now, current) = (&req.words, req.clock(), id_of(req.cookie("session")));
-    let sessions = req.site.tokens.sessions_of(wallet, now).await?;
+    let sessions = req.site.sessions_of(wallet).await?;
     let devices = sessions.into_iter().map(|(id, session)| {
         let (agent, signed_in_at) = match session {
             Session::Device(device) => (device.agent, Some(device.signed_in_at)),

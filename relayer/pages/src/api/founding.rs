@@ -15,7 +15,6 @@ use folkmoot_services::founding::{
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
-use crate::founding::creation;
 use crate::register::{Privacy, Profile};
 use crate::request::RequestContext;
 
@@ -42,7 +41,7 @@ pub(super) async fn is_founder(req: &RequestContext, wallet: &str) -> bool {
 }
 
 fn is_operator(req: &RequestContext, wallet: &str) -> bool {
-    let host = req.site.host.get();
+    let host = req.site.host.as_ref();
     host.is_some_and(|host| host.is_operator(wallet))
 }
 
@@ -59,22 +58,23 @@ fn check_seed(seed: &str) -> Result<(), Error> {
 
 async fn register(req: &RequestContext, input: NewRegister) -> Result<SealedSeats, Refusal> {
     let wallet = req.services().wallet()?;
-    let Some(node) = req.site.intake.chain().filter(|_| is_operator(req, wallet)) else {
+    if !is_operator(req, wallet) {
         let detail = format!(
             "only this site's operator can create a group by transaction, and {wallet} is not the operator"
         );
         return Err(Error::forbidden("refused").because(detail).into());
-    };
+    }
     check_seed(&input.seed)?;
     // The model may lack a group that was created a moment ago.
-    let contract = node.contract_info(&input.group).await;
+    let contract = req.site.client.contract_info(&input.group).await;
     let contract = contract.map_err(|error| Error::try_later().because(error))?;
     let seats = prepare_register(req.services(), input, contract.is_some()).await?;
     Ok(SealedSeats { seats })
 }
 
 async fn check_founder(req: &RequestContext, input: FounderCheck) -> Result<Done, Refusal> {
-    creation::permission(req, input.link_secret.as_deref()).await?;
+    req.permission_to_found(input.link_secret.as_deref())
+        .await?;
     if let Some(secret) = &input.link_secret {
         links::present(&req.site.db, secret, req.services().wallet()?).await?;
     }
@@ -107,7 +107,9 @@ async fn found(
     purpose: String,
     setup: Option<Setup>,
 ) -> Result<CreatedGroup, Refusal> {
-    let permission = creation::permission(req, input.link_secret.as_deref()).await?;
+    let permission = req
+        .permission_to_found(input.link_secret.as_deref())
+        .await?;
     check_seed(&input.seed)?;
     let mut invitees = Vec::new();
     for invitee in input.invitees {
@@ -144,7 +146,7 @@ async fn found(
         },
         founder_email: input.email.as_deref().map(read_email).transpose()?,
     };
-    let sponsor = creation::sponsor(req).await?;
+    let sponsor = req.site.sponsor().await?;
     let sealed = match setup {
         Some(setup) => group.seal_with(req.services(), sponsor, &input.seed, setup)?,
         None => group.seal(req.services(), sponsor, &input.seed)?,
@@ -152,7 +154,7 @@ async fn found(
     let confirmation_sent = if input.dry_run {
         None
     } else {
-        creation::create(req, &sealed, &permission)
+        req.create_group(&sealed, &permission)
             .await?
             .confirmation_sent
     };

@@ -109,7 +109,7 @@ async fn handle_first(
     }
     let tokens = &req.site.tokens;
     if !tokens
-        .claim(request, &Handled {}, req.from, req.clock())
+        .claim(request, &Handled {}, req.from.0, req.clock())
         .await?
     {
         return Err(Refusal::conflict("already-done"));

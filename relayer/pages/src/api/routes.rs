@@ -1,7 +1,5 @@
 //! Routes a REST request, identifies its caller and writes the response.
 
-use std::sync::Arc;
-
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::{MatchedPath, Request, State};
@@ -10,19 +8,18 @@ use axum::http::{StatusCode, header};
 use axum::middleware::{Next, from_fn_with_state, map_request_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
-use folkmoot_http::ApiError;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::site_api::Method;
+use folkmoot_server::KnownMember;
+use folkmoot_server::api::{ApiError, BodyLimit};
 use folkmoot_services::archive::routes::IMPORT;
 use folkmoot_services::preflight::WOULD_BE_REFUSED;
 
 use super::operation::Operation;
-use crate::discussion::files::Upload;
 use crate::error::Refusal;
 use crate::register::archive_stream::Receiver;
 use crate::request::{RequestContext, bearer_of};
 use crate::site::Pages;
-use crate::site::client_addr::KnownMember;
 use crate::site::renderer::poll_on_blocking_threads;
 
 /// In bytes. The largest attachment fits in base64.
@@ -83,7 +80,7 @@ async fn run(
     let no_site = || Problem::new(Code::NoSite, "this relayer doesn't serve the web app");
     let pages = pages.ok_or_else(no_site)?;
     if head.headers.contains_key(header::AUTHORIZATION) {
-        pages.0.catch_up().await;
+        pages.site.catch_up().await;
     }
     let req = match RequestContext::of_bearer(&pages, &mut head).await {
         Ok(req) => req,
@@ -94,8 +91,7 @@ async fn run(
         let active = req.services().require_active(req.segment("group"));
         active.map_err(|error| explain(&req, error.into()))?;
     }
-    let site = Arc::clone(&req.site);
-    let permits = site.renderer.admit(req.from, req.known_member).await;
+    let permits = pages.renderer.admit(req.from, req.known_member).await;
     let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full))?;
     let is_edit = !head.method.is_safe();
     let work = async move {
@@ -110,7 +106,7 @@ async fn run(
     let result = poll_on_blocking_threads(work, permits).await;
     // Any change may have deleted personal data.
     if is_edit {
-        site.db.scrub().await;
+        pages.site.db.scrub().await;
     }
     result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))
 }
@@ -162,7 +158,7 @@ fn respond(result: Result<Response, Problem>) -> Response {
 /// Makes a request count against its member's rate limit, instead of that of its address.
 async fn name_member(State(pages): State<Option<Pages>>, mut request: Request) -> Request {
     let secret = bearer_of(request.headers());
-    if let Some(member) = pages.and_then(|pages| pages.0.member_credentials.member(secret)) {
+    if let Some(member) = pages.and_then(|pages| pages.site.member_credentials.member(secret)) {
         request.extensions_mut().insert(KnownMember(member));
     }
     request
@@ -186,7 +182,7 @@ async fn raise_limit(
         && let Some(wallet) = req.signed_in()
         && (!req.memberships().is_empty() || super::founding::is_founder(&req, wallet).await)
     {
-        head.extensions.insert(Upload(MAX_LARGE_BODY));
+        head.extensions.insert(BodyLimit(MAX_LARGE_BODY));
         if path.as_str() == IMPORT.info.path
             && let Some(receiver) = Box::pin(Receiver::of_json(req)).await
         {

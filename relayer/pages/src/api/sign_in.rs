@@ -6,13 +6,13 @@ use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::sign_in::{
     CHALLENGE, ChallengeRequest, SIGN_IN, SIGN_OUT, SessionToken, SignedChallenge,
 };
+use folkmoot_runtime::sessions::Session;
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::signing::challenge::{self, Signer};
 use crate::signing::create_session;
-use crate::site::sessions::Session;
 
 pub(super) fn operations() -> Vec<Operation> {
     vec![

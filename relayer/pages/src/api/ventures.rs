@@ -121,7 +121,7 @@ async fn name_site(req: &RequestContext, site: PartnerSite) -> Result<VenturePla
 }
 
 async fn exchange(req: &RequestContext, note: SignedNote) -> Result<SignedNote, Refusal> {
-    ventures::respond(req.services(), &*req.site, note).await
+    Ok(ventures::respond(req.services(), &*req.site, note).await?)
 }
 
 async fn accept(req: &RequestContext, link: PartnerSecret) -> Result<VenturePlan, Refusal> {

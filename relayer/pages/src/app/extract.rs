@@ -6,6 +6,7 @@ use axum::http::{HeaderMap, Method, Uri, header};
 use axum::response::Response;
 
 use crate::error::Refusal;
+use crate::request::SentTo;
 use crate::request::context::{CSRF, FILE, RequestContext};
 use crate::request::form_count::split_token;
 use crate::request::values::Values;
@@ -17,13 +18,13 @@ impl FromRequest<Pages> for RequestContext {
     async fn from_request(request: Request, pages: &Pages) -> Result<Self, Response> {
         let (mut head, body) = request.into_parts();
         if is_invitation_command(&head.uri) {
-            pages.0.catch_up().await;
+            pages.site.catch_up().await;
         }
-        Box::pin(pages.0.wait_for_seen(&head.headers)).await;
+        Box::pin(SentTo::new(&pages.site, &head.headers).wait_for_seen()).await;
         let mut req = Self::new(pages, &head);
         if let Ok(Path(segments)) = Path::from_request_parts(&mut head, pages).await {
             req.segments = segments;
-            req.words.group = req.segment("group").to_owned();
+            req.visit.words.group = req.segment("group").to_owned();
         }
         if head.method == Method::POST {
             let is_foreign = head

@@ -13,15 +13,15 @@ use crate::ui::Page;
 
 /// Returns a response in place of the page, if the request's address doesn't serve that page.
 pub(super) async fn intercept(req: &RequestContext) -> Option<Response> {
-    if req.posted.is_empty() && req.site.is_about_to_serve(&req.headers) {
+    if req.posted.is_empty() && req.sent_to().is_about_to_serve() {
         return Some(wait_for_restart(req));
     }
-    if req.site.earlier_address(&req.headers).is_none() {
+    if req.sent_to().earlier_address().is_none() {
         // If this fails, the member's next page records the visit.
         drop(record_visit(req.services()).await);
         return None;
     }
-    let is_open = req.site.former_address(&req.headers).is_some();
+    let is_open = req.sent_to().former_address().is_some();
     if is_open && is_part_of_approval(req).await {
         return None;
     }

@@ -4,8 +4,9 @@ use axum::http::{HeaderName, StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
 use axum::{Extension, Json};
 use flate2::Compression;
-use folkmoot_http::{ApiError, PROBLEM_JSON};
+use folkmoot_server::api::PROBLEM_JSON;
 use folkmoot_words::say;
+use serde_json::json;
 
 use crate::error::Refusal;
 use crate::paths;
@@ -110,10 +111,10 @@ impl RequestContext {
             Ok(Answer::Html(status, html) | Answer::HtmlWithWasm(status, html)) => {
                 (status, self.body("text/html; charset=utf-8", html.into())).into_response()
             }
-            Ok(Answer::Problem(status, detail)) => ApiError::Page(status, detail).into_response(),
+            Ok(Answer::Problem(status, detail)) => problem(status, &detail),
             Ok(Answer::File(name, bytes)) => self.export(&name, bytes),
             Ok(Answer::Archive(archive)) => archive_stream::send(self, *archive),
-            Ok(Answer::OffsiteCopy(copy)) => crate::backups::download::send(self, *copy),
+            Ok(Answer::OffsiteCopy(copy)) => crate::host_page::download::send(self, *copy),
             Ok(Answer::Download(name, bytes)) => download(&name, bytes),
             Ok(Answer::Redirect(path, more)) => {
                 cookies.extend(more);
@@ -157,7 +158,7 @@ impl RequestContext {
         let headers = cookies.iter().map(|(name, value)| {
             (
                 header::SET_COOKIE,
-                self.site.cookie(&self.headers, name, value, is_for_card),
+                self.sent_to().cookie(name, value, is_for_card),
             )
         });
         headers.collect()
@@ -193,6 +194,12 @@ impl RequestContext {
             (kind, bytes).into_response()
         }
     }
+}
+
+/// A form can have several errors, so the body has no `type`.
+fn problem(status: StatusCode, detail: &str) -> Response {
+    let body = json!({ "status": status.as_u16(), "detail": detail });
+    (status, [(header::CONTENT_TYPE, PROBLEM_JSON)], Json(body)).into_response()
 }
 
 fn policy(reply: &Reply) -> String {

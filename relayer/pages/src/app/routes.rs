@@ -1,15 +1,14 @@
 //! Maps URLs to page handlers.
 
-use std::sync::Arc;
-
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::{StatusCode, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, get, on};
-use folkmoot_http::PROBLEM_JSON;
 use folkmoot_protocol::intake::Problem;
+use folkmoot_server::KnownMember;
+use folkmoot_server::api::{BodyLimit, PROBLEM_JSON};
 use folkmoot_services::remote::has_page;
 use futures::future::BoxFuture;
 
@@ -32,9 +31,8 @@ use crate::proposals::{partner_votes, record};
 use crate::register::archive_stream::Receiver;
 use crate::register::{storage, transfer};
 use crate::request::answer::{Answer, NothingDeleted, Reply};
-use crate::request::{RequestContext, value};
+use crate::request::{RequestContext, SentTo, value};
 use crate::site::Pages;
-use crate::site::client_addr::KnownMember;
 use crate::site::renderer::poll_on_blocking_threads;
 use crate::{
     assets, books, discussion, elections, federation, founding, groups, home, invitations, members,
@@ -47,7 +45,7 @@ type Handler = fn(&RequestContext) -> BoxFuture<'_, Reply>;
 fn get_or_post(page: Handler) -> MethodRouter<Pages> {
     on(
         MethodFilter::GET.or(MethodFilter::POST),
-        move |req: RequestContext| render(req, page),
+        move |State(pages): State<Pages>, req: RequestContext| render(pages, req, page),
     )
 }
 
@@ -283,10 +281,7 @@ fn host_routes() -> Router<Pages> {
             page!(host_page::federation::show, await),
         )
         .route("/host/mail", page!(host_page::mail_settings, await))
-        .route(
-            crate::backups::RESTORE_CODE_PATH,
-            page!(host_page::restore_code, await),
-        )
+        .route("/host/restore-code", page!(host_page::restore_code, await))
         .route("/host/link/{secret}", page!(host_page::use_link, await))
         .route(
             "/host/groups/{address}",
@@ -372,9 +367,9 @@ async fn redirect_to_stop(req: RequestContext) -> Response {
 /// JSON errors as pages.
 async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
     let (mut head, body) = request.into_parts();
-    let cookies = pages.0.cookies_of(&head.headers);
+    let cookies = SentTo::new(&pages.site, &head.headers).cookies();
     if let Some(member) = pages
-        .0
+        .site
         .member_credentials
         .member(value(&cookies, "session"))
     {
@@ -382,7 +377,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     }
     let upload = Upload::of(&pages, &head).await;
     if let Some(upload) = upload {
-        head.extensions.insert(upload);
+        head.extensions.insert(BodyLimit(upload.0));
     }
     let receiver = match upload {
         Some(_) => Box::pin(Receiver::of_form(&pages, &head)).await,
@@ -394,7 +389,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     };
     // Any form may have deleted personal data, unless it says otherwise.
     if !head.method.is_safe() && response.extensions().get::<NothingDeleted>().is_none() {
-        pages.0.db.scrub().await;
+        pages.site.db.scrub().await;
     }
     if response
         .headers()
@@ -423,7 +418,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
 }
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.
-async fn render(mut req: RequestContext, page: Handler) -> Response {
+async fn render(pages: Pages, mut req: RequestContext, page: Handler) -> Response {
     if let Some(response) = Box::pin(super::former_address::intercept(&req)).await {
         return response;
     }
@@ -445,8 +440,7 @@ async fn render(mut req: RequestContext, page: Handler) -> Response {
     if !is_account && group.is_some_and(|group| !has_page(&req.chain, group, req.section())) {
         return req.respond(Err(Refusal::missing("on-other-site")));
     }
-    let site = Arc::clone(&req.site);
-    let permits = match site.renderer.admit(req.from, req.known_member).await {
+    let permits = match pages.renderer.admit(req.from, req.known_member).await {
         Ok(permits) => permits,
         Err(full) => {
             let refusal = Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-requests");

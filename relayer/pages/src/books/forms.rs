@@ -4,11 +4,11 @@ use cosmwasm_std::Uint128;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
 use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewCharge, NewIncome};
+use folkmoot_services::secret::id_of;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::site::token::id_of;
 use crate::ui::{Control, Form};
 use folkmoot_services::discussion::files::MAX_FILE;
 

@@ -4,6 +4,8 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use folkmoot_commons::{Caller, Permission, Registration, Rule, Uuid};
 use folkmoot_hub::Hub;
+use folkmoot_runtime::sessions::Session;
+use folkmoot_services::secret::random_token;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
@@ -11,8 +13,6 @@ use super::context::{path, require_hub};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::sessions::Session;
-use crate::site::token::random_token;
 use crate::ui::{Buttons, Text};
 
 /// The path that the provider redirects back to.
@@ -136,7 +136,7 @@ pub(crate) async fn callback(req: &RequestContext) -> Reply {
     };
     let issuer = issuer_of(hub).to_owned();
     let account = Session::Account { issuer, claims };
-    let session = req.site.tokens.put(&account, req.from, req.clock()).await?;
+    let session = req.store(&account).await?;
     Ok(Answer::Redirect(
         "/commons".to_owned(),
         vec![("session", session), ("wallet", wallet)],

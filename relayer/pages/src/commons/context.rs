@@ -4,6 +4,7 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_commons::wire::{Personal, Request, Reservation};
 use folkmoot_commons::{Aggregate, Caller, Kind, Uuid};
 use folkmoot_hub::{Filter, Hub};
+pub(super) use folkmoot_services::paths::commons as path;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -36,10 +37,6 @@ impl FormCommand {
     pub fn record(request: impl Into<Request>) -> Self {
         Self::Record(Box::new(request.into()))
     }
-}
-
-pub(super) fn path(below: impl std::fmt::Display) -> String {
-    format!("/commons/{below}")
 }
 
 impl<'v> PageContext<'v> {

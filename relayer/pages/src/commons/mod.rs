@@ -7,7 +7,6 @@ mod booking;
 mod borrowers;
 pub(crate) mod calendar;
 mod context;
-mod costs_in_books;
 mod detail;
 mod display;
 mod fields;
@@ -61,13 +60,8 @@ pub(crate) async fn todo(req: &RequestContext) -> Vec<notices::Notice> {
 /// Handles every page under `/commons`.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     // Another process may have switched them on. The background task reports any error.
-    if let Some(commons) = req
-        .site
-        .on_demand
-        .get()
-        .filter(|_| req.signed_in().is_some())
-    {
-        drop(commons.open_if_used().await);
+    if req.signed_in().is_some() {
+        drop(req.site.on_demand.open_if_used().await);
     }
     let (hub, mut page) = (require_hub(req)?, Page::named(req, "commons"));
     let Some(caller) = account::member(req, hub).await? else {

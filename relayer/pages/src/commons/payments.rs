@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use folkmoot_commons::{Caller, Head, Payment, Proof, Uuid};
+use folkmoot_commons::{Caller, Head, Payment, Uuid};
 use folkmoot_rules::ProposalId;
 use folkmoot_services::books;
 
@@ -19,13 +19,6 @@ pub(super) struct Transfers<'r> {
     unconfirmed: HashMap<(Uuid, Uuid), Vec<Approval>>,
 }
 
-/// Returns each approved payment with the proof of its approval.
-pub(super) fn with_proofs(head: &Head) -> impl Iterator<Item = (&Payment, &Proof)> {
-    let proofs = head.proofs.iter();
-    let of_payments = proofs.filter(|proof| proof.document_version.is_none());
-    head.paid.iter().zip(of_payments)
-}
-
 impl<'r> Transfers<'r> {
     pub fn new(req: &'r RequestContext) -> Self {
         let unconfirmed = HashMap::new();
@@ -35,7 +28,7 @@ impl<'r> Transfers<'r> {
     /// Returns an agreement's approved payments, each with whether the money has arrived.
     pub fn of(&mut self, head: &Head) -> Vec<(Payment, bool)> {
         let req = self.req;
-        let payments = with_proofs(head).map(|(payment, proof)| {
+        let payments = head.paid_with_proofs().map(|(payment, proof)| {
             let unconfirmed = self
                 .unconfirmed
                 .entry((payment.from, payment.to))

@@ -13,6 +13,7 @@ use folkmoot_protocol::reader::Feature;
 use folkmoot_rules::{ProposalId, Rule, SeatId, Seconds};
 use folkmoot_services::membership::Membership;
 use folkmoot_services::notices::{self, Notice, Picture};
+use folkmoot_services::secret::id_of;
 use folkmoot_services::ventures::Plan;
 use folkmoot_words::say;
 
@@ -20,7 +21,6 @@ use super::context::require_hub;
 use super::limit;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::token::id_of;
 use crate::ui::{Form, FormScreen, Link, Page};
 use crate::{paths, signing};
 
@@ -81,15 +81,14 @@ impl RequestContext {
                 .iter()
                 .any(|(group, _)| hub.cooperative_of(group.address()).is_some())
         };
-        self.site.hub.is_some() || self.site.commons().is_some_and(takes_part)
+        self.site.network().is_some() || self.site.commons().is_some_and(takes_part)
     }
 
     /// Returns the visitor's memberships of the joint groups in which their own groups can share resources.
     pub(super) fn ventures(&self) -> Vec<Membership<'_>> {
-        let is_served = |venture: &Group| match &self.site.hub {
-            Some(hub) => hub.settings.network == venture.address(),
-            None => self.site.on_demand.get().is_some(),
-        };
+        let network = self.site.network();
+        let is_served =
+            |venture: &Group| network.is_none_or(|hub| hub.settings.network == venture.address());
         let mut all = self.memberships();
         all.retain(|member| member.path.len() == 1 && is_served(member.group()));
         all.retain(|member| member.group().remote().is_none());
@@ -333,9 +332,7 @@ async fn propose(
 /// Records the terms, and returns the proposal that adopts them.
 async fn record(req: &RequestContext, registration: Registration) -> Result<ProposalSpec, Refusal> {
     let wallet = req.signed_in().ok_or_else(Refusal::members_only)?;
-    if let Some(commons) = req.site.on_demand.get()
-        && let Err(error) = commons.open().await
-    {
+    if let Err(error) = req.site.on_demand.open().await {
         tracing::error!(%error, "the database for shared resources can't be opened");
         return Err(folkmoot_services::Error::try_later().into());
     }

@@ -72,7 +72,7 @@ impl Origin {
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
-    let receipt = req.site.intake.service().receipt(id).await;
+    let receipt = req.site.service().receipt(id).await;
     let receipt = readable(req, receipt)?;
     let chain = req.site.model_at(receipt.height.unwrap_or_default()).await;
     let model = req.view_of(&chain);

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_services::meetings::Signature;
+use folkmoot_services::secret::id_of;
 use folkmoot_services::ventures::{PlannedPartner, planned_partners};
 use folkmoot_words::say;
 use serde_json::json;
@@ -22,7 +23,6 @@ use crate::signing::request::{SigningKind, SigningRequest, parse_answer, wrong_s
 use crate::signing::screens::{Manual, SignScreen};
 use crate::signing::session::{back, start_session};
 use crate::signing::{card, deciders, passkeys};
-use crate::site::token::id_of;
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
 use crate::{books, paths};
 
@@ -108,7 +108,7 @@ async fn partners_to_name(req: &RequestContext, request: &SigningRequest) -> Vec
 
 /// A site's own chain counts a ballot at once, so after this wait the first view of the receipt is usually the last.
 async fn wait_for_count(req: &RequestContext) {
-    if req.site.host.get().is_some() {
+    if req.site.host.is_some() {
         let before = req.chain.position;
         req.site
             .model_once(COUNT_TIMEOUT, |model| model.position > before)
@@ -193,7 +193,7 @@ fn show<'v>(
         let restart = is_sign_in.then(|| paths::wallet(req.query_param("back")));
         let path = restart.as_deref().unwrap_or(req.uri.path());
         screen.apps = wallet_apps(req, &request.wallets, path);
-        let address = format!("{}{path}", req.site.origin_for(&req.headers));
+        let address = format!("{}{path}", req.sent_to().origin());
         let code = || Figure::qr_code(req.t("sign-elsewhere-how"), &address);
         let wallets = (req.words).either(request.wallets.iter().map(ToString::to_string));
         screen.manual = Some(Manual {

@@ -4,6 +4,7 @@ use folkmoot_api::msg::{ExecuteMsg, Hindrance, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
+use folkmoot_runtime::sessions::SESSION_LIFETIME;
 use folkmoot_services::deciding::choices::rule_of;
 use folkmoot_services::preflight::{Warning, warning_sentence};
 use folkmoot_services::remote::proposal_of_handle;
@@ -17,7 +18,6 @@ use crate::request::RequestContext;
 use crate::signing::deciders;
 use crate::signing::request::{SigningKind, SigningRequest};
 use crate::signing::screens::Summary;
-use crate::site::sessions::SESSION_LIFETIME;
 use crate::ui::{Facts, Text};
 
 /// How many characters of a passkey's key are shown, to tell it from the member's others.

@@ -1,12 +1,12 @@
 //! One-click entry to a demo site, with a throwaway key in place of a passkey.
 
-mod comments;
-pub(crate) mod member;
 pub(crate) mod playground;
 pub(crate) mod tour;
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::{Seconds, Status};
+use folkmoot_runtime::demo::{Demo, DemoRepeat, DemoTask, PlaygroundCommand};
+use folkmoot_services::secret::random_token;
 use tokio::sync::{mpsc, oneshot};
 
 use self::tour::Subjects;
@@ -15,12 +15,15 @@ use crate::paths;
 use crate::request::{Answer, DEMO_KEY_COOKIE, Reply, RequestContext, parse_demo_key};
 use crate::signing::demo_key::key_of;
 use crate::signing::start_session;
-use crate::site::PlaygroundCommand;
-use crate::site::demo_tasks::{DemoRepeat, DemoTask};
-use crate::site::token::random_token;
 
 /// The visitor's name in a story that has no members for visitors to take over.
 const GUEST: &str = "Maya Okafor";
+
+/// A site that isn't a demo has none of these pages.
+fn demo(req: &RequestContext) -> Result<&Demo, Refusal> {
+    let demo = req.site.demo.as_deref();
+    demo.ok_or_else(|| Refusal::missing("no-such-path"))
+}
 
 pub(crate) async fn handle(req: &RequestContext) -> Reply {
     match req.form_value("form") {
@@ -33,24 +36,21 @@ pub(crate) async fn handle(req: &RequestContext) -> Reply {
 
 /// Moves the clock to the end of the review of the visitor's payment.
 async fn skip_review(req: &RequestContext) -> Reply {
-    let (Some(playground), Some(subjects)) = (req.site.playground.get(), Subjects::of(req)) else {
-        return Err(Refusal::missing("no-such-path"));
-    };
+    let subjects = Subjects::of(req).ok_or_else(|| Refusal::missing("no-such-path"))?;
     if let Status::Referred { until } = subjects.payment.view.status {
         let skip = PlaygroundCommand::Forward(Seconds(until.saturating_sub(req.now()) + 1));
-        ask(playground, |reply_to| (skip, reply_to)).await?;
+        ask(&demo(req)?.commands, |reply_to| (skip, reply_to)).await?;
     }
     Ok(Answer::redirect(subjects.payment_path()))
 }
 
 /// Gives the visitor a payment that is still under review, or a joint decision that is still open.
 async fn repeat(req: &RequestContext, task: DemoTask) -> Reply {
-    let tour = &req.site.demo_tour;
+    let demo = demo(req)?;
     let missing = || Refusal::missing("no-such-path");
-    let story = tour.repeats.get().ok_or_else(missing)?;
     let wallet = req.signed_in().ok_or_else(missing)?;
     let subject = || {
-        let tasks = tour.tasks_of(wallet)?;
+        let tasks = demo.tasks_of(wallet)?;
         match task {
             DemoTask::JointVote => tasks.joint_vote,
             DemoTask::Payment => Some(tasks.payment),
@@ -62,30 +62,28 @@ async fn repeat(req: &RequestContext, task: DemoTask) -> Reply {
         task,
         reply_to,
     };
-    ask(story, request).await?;
+    ask(&demo.repeats, request).await?;
     let (group, proposal) = subject().ok_or_else(missing)?;
     Ok(Answer::redirect(paths::proposal(&group, proposal)))
 }
 
 /// Signs the visitor in as a member who has a vote waiting.
 async fn enter(req: &RequestContext) -> Reply {
-    let playground = req.site.playground.get();
-    let playground = playground.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let demo = demo(req)?;
     // A visitor who sends the form twice stays the same member.
     let has_entered = req.signed_in().is_some()
         && (req.wallet.as_ref()).is_some_and(|wallet| key_of(req, wallet).is_some());
     if req.form_value("form") != "demo" || has_entered {
         return Ok(Answer::redirect("/"));
     }
-    let secret = match req.site.demo_visits.get() {
-        Some(visits) => ask(visits, |reply_to| reply_to).await?,
-        None => {
-            let secret = random_token() + &random_token();
-            let wallet = Wallet::Ethereum(parse_demo_key(&secret)?.address());
-            let seat = PlaygroundCommand::Seat(GUEST.to_owned(), wallet);
-            ask(playground, |reply_to| (seat, reply_to)).await?;
-            secret
-        }
+    let secret = if demo.visits.is_closed() {
+        let secret = random_token() + &random_token();
+        let wallet = Wallet::Ethereum(parse_demo_key(&secret)?.address());
+        let seat = PlaygroundCommand::Seat(GUEST.to_owned(), wallet);
+        ask(&demo.commands, |reply_to| (seat, reply_to)).await?;
+        secret
+    } else {
+        ask(&demo.visits, |reply_to| reply_to).await?
     };
     let wallet = Wallet::Ethereum(parse_demo_key(&secret)?.address());
     let mut cookies = start_session(req, &wallet).await?;

@@ -2,10 +2,9 @@
 
 use askama::Template;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_runtime::demo::PlaygroundCommand;
 
-use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::PlaygroundCommand;
 use crate::ui::{Form, Page};
 use crate::{demo, signing};
 
@@ -24,11 +23,7 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let sender = req
-        .site
-        .playground
-        .get()
-        .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let sender = &super::demo(req)?.commands;
     let mut page = Page::named(req, "playground");
     let (mut command, mut joining, mut time) = (None, Vec::new(), Vec::new());
     match &req.wallet {

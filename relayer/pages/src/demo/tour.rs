@@ -91,7 +91,7 @@ impl<'a> Tour<'a> {
 
 impl<'a> Subjects<'a> {
     pub(super) fn of(req: &'a RequestContext) -> Option<Self> {
-        let tasks = req.site.demo_tour.tasks_of(req.signed_in()?)?;
+        let tasks = req.site.demo.as_ref()?.tasks_of(req.signed_in()?)?;
         let find = |(address, id): (String, ProposalId)| {
             let group = req.model.group(&address)?;
             Some((group, group.proposal(id)?))

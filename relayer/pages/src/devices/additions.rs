@@ -166,7 +166,7 @@ impl Run {
     pub(super) async fn card<'a>(&self, req: &'a RequestContext) -> Result<RunCard<'a>, Refusal> {
         let words = &req.words;
         // The new key can't read the member's name yet, but she has chosen to add it.
-        let approver = RequestContext::on_behalf_of(&req.site, &self.approved_by, words).await?;
+        let approver = req.site.visit(&self.approved_by, words).await?;
         let mut heading = req.t("device-adding");
         let mut groups = Vec::new();
         for (addition, progress) in &self.groups {

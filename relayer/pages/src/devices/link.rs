@@ -2,13 +2,14 @@
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::Seconds;
+use folkmoot_services::secret::{id_of, random_token};
+use folkmoot_services::sessions::Expiring;
 use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
 use crate::recovery::short_code::{code_of, normalised};
 use crate::request::RequestContext;
 use crate::signing::passkeys;
-use crate::site::token::{Expiring, id_of, random_token};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct DeviceLink {
@@ -55,15 +56,12 @@ impl DeviceLink {
         };
         let name = random_token();
         let token = token(&secret(req, &name));
-        req.site
-            .tokens
-            .put_as(&token, &link, req.from, req.clock())
-            .await?;
+        req.store_as(&token, &link).await?;
         Ok(name)
     }
 
     pub(super) async fn find(req: &RequestContext, secret: &str) -> Result<Option<Self>, Refusal> {
-        req.site.tokens.get(&token(secret), req.clock()).await
+        Ok(req.site.tokens.get(&token(secret), req.clock()).await?)
     }
 
     /// Changes a link atomically, and allows another ten minutes for the next step.

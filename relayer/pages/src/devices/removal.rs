@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::{ExecuteMsg, SeatView};
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
+use folkmoot_runtime::sessions::Session;
 use folkmoot_services::devices;
 use folkmoot_words::say;
 
@@ -11,7 +12,6 @@ use super::series::{Series, sign_next};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::sessions::Session;
 use crate::ui::{Form, Page, key_name};
 
 /// A key that holds, or has been offered, some of the visitor's seats.
@@ -69,7 +69,7 @@ async fn name(
     if key != own && paired.iter().all(|other| other != key) {
         return Ok(ending);
     }
-    let sessions = req.site.tokens.sessions_of(key, req.clock()).await?;
+    let sessions = req.site.sessions_of(key).await?;
     Ok(match sessions.first() {
         Some((_, Session::Device(device))) => {
             format!("{} · {ending}", device.agent.name(&req.words))

@@ -24,9 +24,9 @@ use crate::ui::{Form, Link, Page};
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
 
-/// A request extension that raises the body limit to this many bytes, because a signed-in member is uploading a file.
+/// A higher limit for a request's body, in bytes, because a signed-in member is uploading a file.
 #[derive(Debug, Clone, Copy)]
-pub struct Upload(pub usize);
+pub(crate) struct Upload(pub(crate) usize);
 
 impl Upload {
     /// Returns the group's address if this request is posted to a page that takes files.

@@ -118,10 +118,7 @@ pub(crate) async fn proxies(
     proposal: &Proposal,
     own: SeatId,
 ) -> Vec<SeatId> {
-    let Some(client) = req.site.intake.chain() else {
-        return Vec::new();
-    };
-    let reader = GroupReader::new(client, group.address());
+    let reader = GroupReader::new(&req.site.client, group.address());
     let weight = reader.weight_view(proposal.view.proposal, own).await;
     let seats = weight
         .into_iter()

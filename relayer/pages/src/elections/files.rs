@@ -5,7 +5,6 @@ use std::sync::LazyLock;
 use axum::http::StatusCode;
 use folkmoot_audit::{AuditError, BOOTH_HTML};
 use folkmoot_booth::Member;
-use folkmoot_chain::Client;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use serde::Serialize;
@@ -40,7 +39,7 @@ pub(crate) async fn paper(req: &RequestContext) -> Reply {
         return Err(Refusal::forbidden("not-in-electorate"));
     }
     let mut paper =
-        folkmoot_audit::read_paper(client(req)?, group.address(), id, seat, own).await?;
+        folkmoot_audit::read_paper(&req.site.client, group.address(), id, seat, own).await?;
     paper.title.clone_from(&proposal.view.title);
     paper.names = (paper.question.candidates.iter())
         .map(|seat| req.member_name(group, *seat))
@@ -52,7 +51,7 @@ pub(crate) async fn paper(req: &RequestContext) -> Reply {
 pub(crate) async fn ballots(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
     let id = proposal.view.proposal;
-    let mut record = folkmoot_audit::read_record(client(req)?, group.address(), id).await?;
+    let mut record = folkmoot_audit::read_record(&req.site.client, group.address(), id).await?;
     record.display_title = Some(proposal.view.title.clone()).filter(|title| *title != record.title);
     name_members(group, &mut record.electorate);
     file(format!("ballots-{id}.json"), &record)
@@ -60,7 +59,7 @@ pub(crate) async fn ballots(req: &RequestContext) -> Reply {
 
 pub(crate) async fn ceremony(req: &RequestContext) -> Reply {
     let group = req.group()?;
-    let mut record = folkmoot_audit::read_ceremony(client(req)?, group.address()).await?;
+    let mut record = folkmoot_audit::read_ceremony(&req.site.client, group.address()).await?;
     name_members(group, &mut record.members);
     file(format!("tellers-{}.json", record.proposal), &record)
 }
@@ -71,13 +70,6 @@ fn name_members(group: &Group, members: &mut [Member]) {
             member.name.clone_from(&seat.name);
         }
     }
-}
-
-fn client(req: &RequestContext) -> Result<&Client, Refusal> {
-    req.site
-        .intake
-        .chain()
-        .ok_or_else(|| Refusal::missing("no-such-path"))
 }
 
 fn file(name: String, content: &impl Serialize) -> Reply {

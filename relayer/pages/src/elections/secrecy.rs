@@ -128,7 +128,7 @@ pub(crate) async fn warn_of_other_box(page: &mut Page<'_>, group: &Group, propos
     boxes.extend(content.actions.iter().filter_map(Action::ballot_box));
     boxes.remove("");
     for address in boxes {
-        let key = match req.site.intake.is_standard_box(address).await {
+        let key = match req.site.boxes.is_standard(address).await {
             Ok(true) => continue,
             Ok(false) => "box-not-standard",
             Err(_) => "box-unchecked",

@@ -160,9 +160,6 @@ fn base_rules(form: &Form<'_>, charter: &CharterSpec) -> Rulebook {
         rules.set_room_elections(true);
         rules.set_handover(true);
     }
-    if form.req.site.intake.chain().is_none() {
-        rules.bylaws = None;
-    }
     rules
 }
 

@@ -3,7 +3,6 @@
 use askama::Template;
 use folkmoot_services::founding::Permission;
 
-use super::creation;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, RequestContext};
@@ -21,7 +20,7 @@ struct LinkNeeded<'a> {
 pub(super) async fn admit(page: &mut Page<'_>) -> Result<Option<Permission>, Refusal> {
     let req = page.req;
     let secret = Some(req.segment("secret")).filter(|secret| !secret.is_empty());
-    let permission = match creation::permission(req, secret).await {
+    let permission = match req.permission_to_found(secret).await.map_err(Refusal::from) {
         Ok(permission) => permission,
         Err(refusal) if refusal.status.is_server_error() => return Err(refusal),
         Err(_) if secret.is_none() && req.signed_in().is_none() => {

@@ -12,7 +12,7 @@ use super::review::Review;
 use super::screen::Screen;
 use super::stage::{Mode, Stage};
 use super::summary::Summary;
-use super::{creation, founder_link, partner};
+use super::{founder_link, partner};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::rules::editor;
@@ -96,7 +96,7 @@ async fn fit_to_contract(
 ) -> Result<Rulebook, Refusal> {
     let req = page.req;
     let mut rules = rules.clone();
-    if !rules.needs_current_contract() || creation::is_current_code(req, code).await? {
+    if !rules.needs_current_contract() || req.site.code.is_current(code).await? {
         return Ok(rules);
     }
     rules.set_handover(false);
@@ -128,7 +128,7 @@ async fn conclude(
     if !form.errors().is_empty() {
         return Ok(summary);
     }
-    let sponsor = creation::sponsor(req).await?;
+    let sponsor = req.site.sponsor().await?;
     // With this browser's CSRF token as the seed, sending the form twice creates one group.
     let sealed = match complete {
         Some(draft) => {
@@ -141,7 +141,10 @@ async fn conclude(
         page.attempt(partner::add(req, &sealed.planned).await);
     }
     if !mode.is_partner && super::is_confirmed(req) {
-        let created = creation::create(req, &sealed, permission).await;
+        let created = req
+            .create_group(&sealed, permission)
+            .await
+            .map_err(Refusal::from);
         let invites = sealed.invitations().is_some();
         page.attempt(created.map(|created| redirect(req, &created, invites)));
     }

@@ -128,8 +128,7 @@ pub(super) fn read(form: &mut Form<'_>, mode: Mode) -> Option<(NewGroup, Foundin
     }
     let members = FoundingMembers::new(&people, question);
     let bylaws = bylaws(form, charter.as_ref());
-    let has_bylaws =
-        !mode.is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some();
+    let has_bylaws = !mode.is_partner && preset?.has_bylaws();
     let group = NewGroup {
         bylaws: bylaws.filter(|_| has_bylaws),
         group: InstantiateMsg {

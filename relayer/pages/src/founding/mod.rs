@@ -2,7 +2,6 @@
 //! group and pays for it. A founder has no more power in the group than any other member.
 
 mod coop_rows;
-pub(crate) mod creation;
 mod draft;
 mod founder_link;
 mod group;
@@ -110,7 +109,7 @@ async fn plan(
     privacy: Privacy,
     partners: &[&Planned],
 ) -> Reply {
-    let sponsor = creation::sponsor(req).await?;
+    let sponsor = req.site.sponsor().await?;
     let profile = Profile {
         privacy,
         ..Profile::default()
@@ -120,7 +119,7 @@ async fn plan(
     let all = [partners, &[&last]].concat();
     let wait = if !last.founding.has_voting_group() {
         None
-    } else if creation::is_current_code(req, last.founding.code.id).await? {
+    } else if req.site.code.is_current(last.founding.code.id).await? {
         Some(req.t("plan-waits-for-groups"))
     } else {
         Some(req.t("plan-cannot-wait"))
@@ -200,8 +199,7 @@ async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
             .await?;
         transaction.commit().await?;
         req.site.registers.refresh(&req.site.db).await?;
-        req.site.intake.found(&one.founding).await?;
-        req.site.model_with(&one.address()?).await;
+        req.site.found(&one.founding).await?;
     }
     Ok(())
 }

@@ -68,7 +68,7 @@ impl<'v> Partner<'v> {
 
 /// Saves a new partner for the final plan. Nothing is created yet.
 pub(super) async fn add(req: &RequestContext, new: &Planned) -> Reply {
-    let key = req.site.tokens.put(new, req.from, req.clock()).await?;
+    let key = req.store(new).await?;
     Ok(Answer::redirect(format!(
         "{}{key}",
         req.query_param("back")

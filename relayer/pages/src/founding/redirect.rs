@@ -1,6 +1,7 @@
 //! Leads a founder from the wizard to the new group's invitations.
 
-use super::creation::Created;
+use folkmoot_runtime::Created;
+
 use crate::paths;
 use crate::request::{Answer, RETURN_COOKIE, RequestContext};
 

@@ -92,7 +92,7 @@ impl Screen<'_> {
 
     /// A site's own coins have no value, so going without books is no default there.
     fn must_choose_currency(&self) -> bool {
-        self.req.site.host.get().is_some() && !self.form.is_in_use()
+        self.req.site.host.is_some() && !self.form.is_in_use()
     }
 
     fn has_adjustments(&self) -> bool {

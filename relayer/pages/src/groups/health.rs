@@ -204,7 +204,7 @@ fn has_equal_votes(group: &Group) -> bool {
 
 fn seat_summary(req: &RequestContext, group: &Group) -> Arc<SeatSummary> {
     let on_chain = req.chain.groups.get(group.address());
-    let summary = on_chain.map(|group| req.site.seat_summaries.of(group));
+    let summary = on_chain.map(|group| SeatSummary::of(&req.site, group));
     summary.unwrap_or_default()
 }
 

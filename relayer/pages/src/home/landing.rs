@@ -26,7 +26,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     groups::list::export(&mut page);
     page.screen(&Screen {
         req,
-        is_demo: req.site.playground.get().is_some(),
+        is_demo: req.site.demo.is_some(),
         groups: listed.map(|group| groups::list::card(req, group)).collect(),
         has_more_groups: all.len() > MAX_GROUPS,
     });

@@ -150,7 +150,7 @@ fn empty_inbox(req: &RequestContext) -> Option<EmptyState> {
 /// Warns if the site can't read everything in the member's groups, and returns false then.
 fn check_groups(page: &mut Page<'_>) -> bool {
     let req = page.req;
-    let is_loading = req.now() == 0 || matches!(req.site.intake.uptime().pace, Pace::CatchingUp);
+    let is_loading = req.now() == 0 || matches!(req.site.clock.uptime().pace, Pace::CatchingUp);
     let mut is_current = !is_loading;
     for membership in req.memberships() {
         let group = membership.group();

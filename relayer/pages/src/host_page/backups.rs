@@ -43,7 +43,7 @@ impl Row {
 /// Handles the section's form, and returns it unless this server makes no backups. The visitor must be the host.
 pub(super) async fn section<'v>(page: &mut Page<'v>) -> Option<Backups<'v>> {
     let req = page.req;
-    let backups = req.site.backups.get()?;
+    let backups = req.site.backups.as_ref()?;
     let form = Form::new(req, "back-up-now");
     if form.is_sent() {
         let made = backups.make_now().await;

@@ -59,8 +59,7 @@ impl<'v> Row<'v> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let links = req.site.intake.links();
-    let links = links.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let links = req.site.links();
     let mut page = Page::named(req, "other-sites");
     if !admit(&mut page).await? {
         return page.finish();

@@ -3,17 +3,13 @@
 use std::num::NonZeroU32;
 
 use askama::Template;
-use folkmoot_mail::{
-    Failure, Letter, Mail, MailError, MailSecurity, MailServer, Outbox, health, public_address,
-    trial,
-};
+use folkmoot_mail::{Mail, MailError, MailSecurity, MailServer, health, public_address, trial};
+use folkmoot_runtime::MailSettings;
 use folkmoot_services::health::{Level, Report};
 use folkmoot_services::mail::Cause;
-use folkmoot_words::{Words, say};
+use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::site::Pages;
-use crate::site::host::MailSettings;
 use crate::ui::{Control, Form, Page};
 
 /// The longest setting, in bytes.
@@ -63,7 +59,7 @@ pub(crate) async fn section<'a>(page: &mut Page<'a>) -> Section<'a> {
 
 fn save(form: &Form<'_>, settings: Option<MailSettings>) -> Result<(), Refusal> {
     let site = &form.req.site;
-    let host = site.host.get();
+    let host = site.host.as_ref();
     let host = host.ok_or_else(|| Refusal::missing("no-such-path"))?;
     let mail = settings.as_ref();
     let mail = mail.and_then(|mail| Mail::new(&mail.server, &mail.from).ok());
@@ -76,41 +72,19 @@ fn save(form: &Form<'_>, settings: Option<MailSettings>) -> Result<(), Refusal> 
 async fn test_form<'a>(page: &mut Page<'a>) -> Form<'a> {
     let req = page.req;
     let words = &req.words;
-    let outbox = &req.site.outbox;
     let mut form = Form::new(req, "test-mail");
     let to = form.field("mail", Control::Line(Vec::new()), |text| {
         let typed = public_address(text).map(|_| text.to_owned());
         typed.ok_or_else(|| say!(words, "fault-mail"))
     });
     if let Some(to) = form.submitted(to) {
-        match send_test(outbox, words, &to).await {
+        match req.site.send_test_mail(words, &to).await {
             Ok(()) => page.success(say!(words, "mail-test-sent", address = to)),
             Err(problem) => form.add_error("mail", problem),
         }
     }
     page.check(&form);
     form
-}
-
-/// The outbox remembers the outcome for the health check. An error is a sentence for the host.
-async fn send_test(outbox: &Outbox, words: &Words, to: &str) -> Result<(), String> {
-    let letter = Letter::test(words, &outbox.origin, to);
-    let sent = outbox.send_test(&letter).await;
-    sent.map_err(|(failure, reply)| match failure {
-        Failure::Paused(pause) if pause.cause == Cause::Pace => pause.cause.sentence(words),
-        Failure::Paused(pause) => trial::with_detail(words, Some(pause.cause), &reply),
-        _ => trial::with_detail(words, None, &reply),
-    })
-}
-
-impl Pages {
-    /// Sends a test message, as the host's page does. An error is a sentence in English. Returns `None` without
-    /// a mail server, or for an address that the page wouldn't accept.
-    pub async fn send_test_mail(&self, to: &str) -> Option<Result<(), String>> {
-        let outbox = &self.0.outbox;
-        public_address(to).filter(|_| outbox.is_enabled())?;
-        Some(send_test(outbox, &Words::default(), to).await)
-    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -3,6 +3,7 @@
 mod access;
 mod address;
 mod backups;
+pub(crate) mod download;
 pub(crate) mod federation;
 mod founders;
 mod groups;

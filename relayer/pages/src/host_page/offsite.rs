@@ -4,7 +4,6 @@ use askama::Template;
 use folkmoot_services::hosting::offsite::Offsite;
 
 use super::restore_code::describe;
-use crate::backups::download;
 use crate::error::Refusal;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Form, Page};
@@ -23,7 +22,7 @@ impl askama::filters::HtmlSafe for OffsiteCopies<'_> {}
 /// Handles the section's form, and returns it unless this server makes no backups. The visitor must be the host.
 pub(super) async fn section<'v>(page: &mut Page<'v>) -> Result<Option<OffsiteCopies<'v>>, Refusal> {
     let req = page.req;
-    let Some(backups) = req.site.backups.get() else {
+    let Some(backups) = req.site.backups.as_ref() else {
         return Ok(None);
     };
     req.site.check_offsite().await;
@@ -31,7 +30,7 @@ pub(super) async fn section<'v>(page: &mut Page<'v>) -> Result<Option<OffsiteCop
     let code = key.as_ref().map(|key| describe(&req.words, key));
     let form = Form::new(req, "download-copy");
     if let Some(key) = key.filter(|_| form.is_sent()) {
-        match download::prepare(&req.site, backups, key).await {
+        match req.site.prepare_download(backups, key).await {
             Ok(Some(copy)) => page.attempt(Ok(Answer::OffsiteCopy(Box::new(copy)))),
             Ok(None) => page.warning(req.t("offsite-not-ready")),
             Err(error) => page.refusal(&error.into()),

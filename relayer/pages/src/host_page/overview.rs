@@ -53,7 +53,8 @@ impl CheckRow {
             found: report.found,
             remedy: report.remedy,
             settings: (check.name == folkmoot_mail::health::NAME).then_some(super::mail::PATH),
-            needs_offsite: check.name == crate::backups::CHECK && check.level != Level::Ok,
+            needs_offsite: check.name == folkmoot_runtime::backups::CHECK
+                && check.level != Level::Ok,
             level: match check.level {
                 Level::Ok => Chip::new(req.t("host-level-ok"), Tone::Good),
                 Level::Warning => Chip::new(req.t("host-level-warning"), Tone::Warn),
@@ -114,7 +115,11 @@ async fn mail_setup(req: &RequestContext) -> Result<Option<&'static str>, Error>
 
 fn clock_form<'v>(page: &mut Page<'v>) -> Option<Form<'v>> {
     let req = page.req;
-    let host = req.site.host.get().filter(|host| host.is_clock_paused())?;
+    let host = req
+        .site
+        .host
+        .as_ref()
+        .filter(|host| host.is_clock_paused())?;
     let form = Form::new(req, "confirm-clock");
     if form.is_sent() {
         host.confirm_clock();

@@ -99,7 +99,7 @@ fn explain(words: &Words, error: CodeError) -> String {
 
 /// Replaces the code, or with `?check` asks for the one that is in use.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    if req.site.backups.get().is_none() {
+    if req.site.backups.is_none() {
         return Err(Refusal::missing("no-such-path"));
     }
     let mut page = Page::named(req, "restore-code");

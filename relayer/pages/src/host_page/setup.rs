@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_runtime::Host;
 use folkmoot_services::hosting::{self, Admin};
 use folkmoot_services::restore_code::RestoreKey;
 use folkmoot_words::say;
@@ -10,11 +11,10 @@ use super::restore_code;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
-use crate::site::host::Host;
 use crate::ui::{Buttons, Control, Form, FormScreen, Notice, Page};
 
 fn host(req: &RequestContext) -> Result<&Arc<dyn Host>, Refusal> {
-    let host = req.site.host.get();
+    let host = req.site.host.as_ref();
     let host = host.ok_or_else(|| Refusal::missing("no-such-path"))?;
     if !host.is_setup_token(req.segment("token")) {
         return Err(Refusal::missing("setup-link"));

@@ -263,7 +263,7 @@ pub(crate) async fn claim(
     let site = &req.site;
     let group = opened.group.address();
     let claim = opened.claim(&site.settings.chain_id, wallet, signature)?;
-    let height = site.intake.claim_invitation(group, claim).await?;
+    let height = Box::pin(site.intake.claim_invitation(group, claim)).await?;
     site.model_at(height).await;
     joined::notify(site.clone(), req.services(), opened).await;
     if opened.was_mailed() {

@@ -5,12 +5,12 @@ use axum::http::StatusCode;
 use folkmoot_mail::public_address;
 use folkmoot_rules::Seconds;
 use folkmoot_services::invitations::requests;
+use folkmoot_services::sessions::Expiring;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::token::Expiring;
 use crate::ui::{Avatar, Control, Form, Page};
 
 /// The most requests that one network address can make in a day. It allows for a table at a fair.
@@ -65,13 +65,13 @@ pub(crate) async fn ask(req: &RequestContext) -> Reply {
 
 async fn add(req: &RequestContext, name: &str, email: &str) -> Reply {
     let tokens = &req.site.tokens;
-    if tokens.count_from::<Asked>(req.from, req.clock()).await? >= MAX_PER_CLIENT {
+    if tokens.count_from::<Asked>(req.from.0, req.clock()).await? >= MAX_PER_CLIENT {
         return Err(Refusal::new(
             StatusCode::TOO_MANY_REQUESTS,
             "too-many-join-requests",
         ));
     }
-    tokens.put(&Asked, req.from, req.clock()).await?;
+    req.store(&Asked).await?;
     requests::ask(req.services(), req.segment("token"), name, email).await?;
     Ok(Answer::redirect(format!("{}?sent=yes", req.uri.path())))
 }

@@ -24,7 +24,7 @@ pub(crate) fn of_group(req: &RequestContext) -> Reply {
 pub(crate) async fn of_member(req: &RequestContext) -> Reply {
     let owner = links::calendar_owner(&req.site.db, req.segment("member")).await?;
     let Owner { wallet, groups } = owner.ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let req = &RequestContext::on_behalf_of(&req.site, &wallet, &req.words).await?;
+    let req = &req.on_behalf_of(&wallet).await?;
     let mut all = Vec::new();
     for membership in req.memberships() {
         let group = membership.group();

@@ -46,8 +46,8 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
     };
     let wallet = private.as_ref().map_or(&member, |owner| &owner.wallet);
     let reader = match private {
-        Some(_) => RequestContext::on_behalf_of(&req.site, wallet, &req.words).await?,
-        None => RequestContext::about_wallet(&req.site, wallet, &req.words),
+        Some(_) => req.on_behalf_of(wallet).await?,
+        None => req.about_wallet(wallet),
     };
     let now = req.now();
     let mut notices = news::of_member(reader.reader(), move |group| horizon(group, now)).await?;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use askama::Template;
+use folkmoot_runtime::Site;
 use folkmoot_services::Error;
 use folkmoot_services::subscriptions::listed::Addressee;
 use folkmoot_words::{Words, say};
 
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::Site;
 use crate::ui::{Form, Page};
 
 #[derive(Template)]
@@ -66,7 +66,7 @@ pub(super) async fn show(req: &RequestContext) -> Reply {
 }
 
 pub(super) async fn stop(site: &Arc<Site>, token: &str) -> Result<(), Error> {
-    let req = RequestContext::about_wallet(site, "", &Words::default());
-    let mut member = Addressee::of_token(req.services(), token).await?;
-    member.set_mail_stopped(req.services(), true).await
+    let visit = site.public_visit(&Words::default());
+    let mut member = Addressee::of_token(visit.context(), token).await?;
+    member.set_mail_stopped(visit.context(), true).await
 }

@@ -16,5 +16,6 @@ pub(crate) use calendar::{
     of_member as member_calendar,
 };
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
+pub use for_mail::mail_view;
 pub(crate) use stream::stream;
 pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};

@@ -9,10 +9,10 @@ use axum::http::request::Parts;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use folkmoot_journal::{Group, Model};
+use folkmoot_server::ClientAddr;
 use futures::StreamExt;
 
 use crate::site::Pages;
-use crate::site::client_addr::ClientAddr;
 
 /// Sends an event immediately, in case a change was missed, and then one for each change. The data is the block height.
 pub(crate) async fn stream(
@@ -28,7 +28,7 @@ pub(crate) async fn stream(
     if !access.is_ok_and(|access| access.reads(&group) || !access.knows(&group)) {
         return StatusCode::NO_CONTENT.into_response();
     }
-    let Pages(site) = pages;
+    let site = &pages.site;
     match site.exchange.chain().group(&group).map(Group::remote) {
         None => return StatusCode::NOT_FOUND.into_response(),
         // The journal doesn't report changes on another site, so those pages poll.
@@ -36,7 +36,7 @@ pub(crate) async fn stream(
         Some(None) => {}
     }
     // After a 204 the browser doesn't reconnect, and the page continues to poll.
-    let Some(slot) = site.streams.reserve(from.unwrap_or_default().0) else {
+    let Some(slot) = pages.streams.reserve(from.unwrap_or_default().0) else {
         return StatusCode::NO_CONTENT.into_response();
     };
     let start = (site.model.clone(), group, Weak::new(), slot);
@@ -60,8 +60,8 @@ pub(crate) async fn stream(
             (model, group, last_sent, slot),
         ))
     });
-    let mut is_stopping = site.is_stopping.subscribe();
-    let events = events.take_until(async move { is_stopping.wait_for(|is| *is).await.is_ok() });
+    // A server that is stopping would otherwise wait for the stream.
+    let events = events.take_until(site.engine.stop_token().cancelled_owned());
     (
         [("x-accel-buffering", "no")],
         Sse::new(events).keep_alive(KeepAlive::default()),

@@ -253,7 +253,7 @@ pub(crate) async fn stop(req: &RequestContext) -> Reply {
 
 /// Handles a one-click unsubscribe (RFC 8058), which a mail client posts without cookies.
 pub(crate) async fn stop_at_one_click(
-    State(Pages(site)): State<Pages>,
+    State(Pages { site, .. }): State<Pages>,
     Path(token): Path<String>,
 ) -> StatusCode {
     let stopped = if Addressee::is_named_by(&token) {

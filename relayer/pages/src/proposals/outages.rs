@@ -101,7 +101,7 @@ fn suspensions_in(
     period: &Range<u64>,
 ) -> Vec<String> {
     let words = &req.words;
-    let uptime = req.site.intake.uptime();
+    let uptime = req.site.clock.uptime();
     let reviewers = proposal
         .view
         .stages
@@ -132,7 +132,7 @@ fn suspensions_in(
 /// Returns a sentence for each of the latest outages that overlap a period.
 fn outages_in(req: &RequestContext, period: &Range<u64>, shortest: Seconds) -> Vec<String> {
     let words = &req.words;
-    let outages = req.site.intake.uptime().outages;
+    let outages = req.site.clock.uptime().outages;
     let overlapping = outages.iter().filter(|outage| {
         let is_long = shortest.after(outage.start) <= outage.end;
         is_long && outage.start <= period.end && period.start < outage.end

@@ -144,7 +144,7 @@ pub(crate) async fn download(req: &RequestContext) -> Reply {
     let record = on_chain.and_then(|one| Record::of(&req.chain, group.on_chain(), one));
     let record = record.ok_or_else(|| Refusal::missing("undecided"))?;
     let mut file = serde_json::json!(record);
-    if let Some(signer) = req.site.intake.group_signer(group.address()) {
+    if let Some(signer) = req.site.group_signer(group.address()) {
         let chain_id = &req.site.settings.chain_id;
         if let Err(error) = Download::Record
             .sign(&mut file, chain_id, group, &*signer)

@@ -365,11 +365,11 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     }
     match (form.submitted(message.zip(wallet)), seat) {
         (Some((message, _)), Some(seat)) if is_call => {
-            let height = req
+            let call = req
                 .site
                 .intake
-                .call(group.address(), seat.seat, &message)
-                .await;
+                .sponsor_call(group.address(), seat.seat, &message);
+            let height = Box::pin(call).await.map_err(Refusal::from);
             req.site.model_at(*height.as_ref().unwrap_or(&0)).await;
             let next = paths::below(group.address(), page_after(&message));
             page.attempt(height.map(|_| Answer::redirect(next)));

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{ExecuteMsg, PendingChange, RecoveryPlan, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::GroupOrderRequest;
 use folkmoot_rules::Seconds;
+use folkmoot_services::sessions::Expiring;
 use folkmoot_wallets::{Assertion, normalize_text_signature};
 use folkmoot_words::say;
 use p256::ecdsa::Signature;
@@ -16,7 +17,6 @@ use serde_json::{Value, json};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::public_point;
-use crate::site::token::Expiring;
 
 /// Stands in for the token of a signing request, which an order signed with a recovery code doesn't have.
 pub(crate) const USED_RECOVERY_CODE: &str = "recovery-code";
@@ -97,12 +97,7 @@ async fn unsigned_order(
     act: ExecuteMsg,
 ) -> Result<Value, Refusal> {
     let request = GroupOrderRequest::new(code.key(), act);
-    let form = req
-        .site
-        .intake
-        .service()
-        .group_order_form(group, &request)
-        .await?;
+    let form = req.site.service().group_order_form(group, &request).await?;
     let (order, text) = (form.unsigned_order(request), form.message.text);
     let message = Assertion::new(&req.site.settings.origin, &text).message();
     let key = public_point(&hex::decode(code.key()).unwrap_or_default());
@@ -112,11 +107,7 @@ async fn unsigned_order(
         order,
         text,
     };
-    let token = req
-        .site
-        .tokens
-        .put(&unsigned, req.from, req.clock())
-        .await?;
+    let token = req.store(&unsigned).await?;
     Ok(json!({ "token": token, "key": key, "message": message }))
 }
 
@@ -142,7 +133,7 @@ pub(super) async fn submit(req: &RequestContext) -> Reply {
         signatures: vec![signature.map_err(|_| wrong())?],
         ..order
     };
-    let service = req.site.intake.service();
+    let service = req.site.service();
     let receipt = service.submit_order(&group, signed).await?;
     Ok(Answer::redirect(format!(
         "/receipts/{receipt}?paper={}",

@@ -1,11 +1,12 @@
 //! A member's own choice of "My group is moving", which lets their session approve a passkey for another site.
 
 use folkmoot_rules::Seconds;
+use folkmoot_services::secret::id_of;
+use folkmoot_services::sessions::Expiring;
 use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::site::token::{Expiring, id_of};
 
 #[derive(Serialize, Deserialize)]
 struct Moving;
@@ -24,7 +25,7 @@ pub(crate) async fn choose(req: &RequestContext) -> Result<(), Refusal> {
     let tokens = &req.site.tokens;
     let token = token(req);
     tokens.remove(&id_of(&token)).await?;
-    tokens.put_as(&token, &Moving, req.from, req.clock()).await
+    req.store_as(&token, &Moving).await
 }
 
 pub(crate) async fn is_chosen(req: &RequestContext) -> Result<bool, Refusal> {

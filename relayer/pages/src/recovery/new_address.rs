@@ -21,6 +21,7 @@ use crate::error::Refusal;
 use crate::paths::{self, NEW_ADDRESS};
 use crate::request::{Answer, NEW_PASSKEY_COOKIE, Reply, RequestContext};
 use crate::signing;
+use crate::site::seat_summary::SeatSummary;
 use crate::ui::{Buttons, Control, Form, FormScreen, Link, Notice, Page};
 
 #[derive(Template)]
@@ -114,7 +115,7 @@ fn site_url(typed: &str) -> Option<Url> {
 /// A member may follow the link in their mail after the host has ended the former address.
 fn warn_if_ended(page: &mut Page<'_>) {
     let req = page.req;
-    let addresses = req.site.registers.addresses.get();
+    let addresses = req.site.registers.addresses.as_ref();
     let ended = addresses.filter(|addresses| !addresses.is_moving());
     if let Some(old) = ended.and_then(|addresses| addresses.ended.last()) {
         let text = say!(req.words, "moved-too-late", host = host_of(old));
@@ -189,7 +190,7 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) -> Result<(), Refusal> {
     else {
         return Ok(());
     };
-    let former = req.site.former_address(&req.headers);
+    let former = req.sent_to().former_address();
     if former.is_none() && !moving::is_chosen(req).await? {
         page.refusal(&Refusal::forbidden("not-moving"));
         return Ok(());
@@ -256,7 +257,7 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
             continue;
         }
         // Another member could offer the same key, so each offer names its seat.
-        let summary = req.site.seat_summaries.of(group);
+        let summary = SeatSummary::of(&req.site, group);
         let offering = summary
             .with_offers
             .iter()

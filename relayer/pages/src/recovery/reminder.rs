@@ -3,13 +3,12 @@
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_services::database::Database;
-use folkmoot_services::sessions::TokenStore;
+use folkmoot_services::sessions::{Expiring, TokenStore};
 use serde::{Deserialize, Serialize};
 
 use super::backup;
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::site::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
 struct Reminder;
@@ -28,9 +27,7 @@ fn token(req: &RequestContext, group: &Group) -> String {
 
 /// Stores a reminder for a visitor who is about to complete a recovery.
 pub(super) async fn set(req: &RequestContext, group: &Group) -> Result<(), Refusal> {
-    (req.site.tokens)
-        .put_as(&token(req, group), &Reminder, req.from, req.clock())
-        .await
+    req.store_as(&token(req, group), &Reminder).await
 }
 
 /// Whether the visitor recently recovered this seat, and hasn't chosen a code or guardians since.

@@ -11,6 +11,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderValue, Method, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use folkmoot_server::{MAX_TRANSFER_PAUSE, TransferProgress};
 use folkmoot_services::Error;
 use folkmoot_services::archive::{self, ArchiveDownload, ArchiveUpload};
 use futures::stream::{BoxStream, try_unfold};
@@ -20,7 +21,6 @@ use multer::{Constraints, Multipart, SizeLimit};
 use crate::request::uploaded_archive::{UploadResult, UploadedArchive};
 use crate::request::{FILE, RequestContext, Values};
 use crate::site::Pages;
-use crate::site::transfer_progress::{MAX_PAUSE, TransferProgress};
 
 /// The limits of the form's other fields.
 const MAX_FIELDS: usize = 16;
@@ -183,7 +183,7 @@ const fn interrupted() -> Error {
 /// Returns a body's chunks, and fails if the sender pauses for too long.
 fn chunks_of(body: Body, progress: TransferProgress) -> Chunks {
     let chunks = try_unfold(body.into_data_stream(), |mut stream| async move {
-        let next = tokio::time::timeout(MAX_PAUSE, stream.try_next()).await;
+        let next = tokio::time::timeout(MAX_TRANSFER_PAUSE, stream.try_next()).await;
         match next {
             Ok(Ok(chunk)) => Ok(chunk.map(|chunk| (chunk, stream))),
             _ => Err(interrupted()),

@@ -3,13 +3,11 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::archive::require_mover;
-use folkmoot_services::books::unreadable;
 use folkmoot_services::storage;
 use folkmoot_services::storage::routes::UnusedFile;
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
-use crate::site::Site;
 use crate::ui::sizes::describe_usage;
 use crate::ui::{Form, Link, Page, Pager};
 
@@ -34,20 +32,6 @@ struct Row<'a> {
     link: Link,
     details: String,
     delete: Form<'a>,
-}
-
-impl Site {
-    /// Updates the health checks of stored data. While the database is unavailable, the last result stays.
-    pub(crate) async fn check_storage(&self) {
-        let chain = self.exchange.chain();
-        let is_suspended = |group: &str| self.registers.restrictions.is_suspended(group);
-        if let Ok(check) = storage::check(&self.db, &chain, is_suspended).await {
-            self.checks.set(check);
-        }
-        if let Ok(check) = unreadable::check(&self.db, &chain).await {
-            self.checks.set(check);
-        }
-    }
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {

@@ -4,12 +4,11 @@ use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_services::Error;
-use folkmoot_services::archive::{self, Archive, Host, INVALID_ARCHIVE, Import};
+use folkmoot_services::archive::{self, Archive, INVALID_ARCHIVE, Import};
 use folkmoot_words::say;
 
 use crate::request::uploaded_archive::UploadedArchive;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::Site;
 use crate::ui::{Form, Page};
 
 /// The button that accepts an archive which lacks some of the chain's texts.
@@ -25,15 +24,6 @@ struct Screen<'a> {
     /// `None` until the host has allowed `key` to import.
     import: Option<Form<'a>>,
     key: &'a str,
-}
-
-impl Site {
-    pub(crate) fn archive_host(&self) -> Host<'_> {
-        Host {
-            chain_id: &self.settings.chain_id,
-            founders: self.founders(),
-        }
-    }
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {

@@ -3,12 +3,12 @@
 use axum::extract::{FromRequestParts, Path};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, header};
+use folkmoot_runtime::sessions::Session;
 use folkmoot_services::api_tokens;
 
 use super::context::RequestContext;
 use crate::error::Refusal;
 use crate::site::Pages;
-use crate::site::sessions::Session;
 
 impl RequestContext {
     /// Creates the context of a REST request. Cookies are ignored, so another site can't act through a member's browser.
@@ -17,23 +17,20 @@ impl RequestContext {
         let mut req = Self::new(pages, head);
         // No browser has an empty token, so programs and browsers can't answer each other's sign-in challenges.
         req.csrf.clear();
-        req.words.isolates = false;
+        req.visit.words.isolates = false;
         if let Ok(Path(segments)) = Path::from_request_parts(head, pages).await {
             req.segments = segments;
-            req.words.group = req.segment("group").to_owned();
+            req.visit.words.group = req.segment("group").to_owned();
         }
-        let site = &req.site;
+        let site = &pages.site;
         let mut sum_of_versions = None;
         if api_tokens::is_token(req.bearer()) {
-            req.grant =
+            req.visit.grant =
                 api_tokens::authenticate(&site.db, &req.chain, req.bearer(), req.clock()).await?;
             let wallet = req.grant.as_ref().map(|grant| grant.wallet.clone());
             req.session = wallet.map(Session::Wallet);
         } else {
-            let found = site
-                .tokens
-                .session(req.bearer(), &req.chain, req.clock())
-                .await?;
+            let found = site.session(req.bearer(), &req.chain).await?;
             (req.session, sum_of_versions) = found.unzip();
         }
         let key = req.session.as_ref().and_then(Session::wallet);

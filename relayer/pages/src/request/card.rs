@@ -1,7 +1,8 @@
 //! Sessions that began with a voting card.
 
+use folkmoot_runtime::sessions::{CARD_LIFETIME, Session};
+
 use super::context::RequestContext;
-use crate::site::sessions::{CARD_LIFETIME, Session};
 
 /// The form field with which `assets/card.js` marks a sign-in.
 const CARD: &str = "card";

@@ -1,5 +1,6 @@
 //! The context of one request: its parameters, the visitor's wallet and language, and a snapshot of the model.
 
+use std::ops::Deref;
 use std::str::FromStr;
 use std::sync::Arc;
 
@@ -9,26 +10,23 @@ use axum::http::{HeaderMap, StatusCode, Uri, header};
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
-use folkmoot_services::api_tokens::Grant;
-use folkmoot_services::database::Database;
+use folkmoot_runtime::sessions::Session;
+use folkmoot_runtime::{Site, Visit};
+use folkmoot_server::{ClientAddr, KnownMember, TransferProgress};
+use folkmoot_services::Context;
 use folkmoot_services::membership::{Membership, all_memberships};
-use folkmoot_services::notices::MailHints;
-use folkmoot_services::off_chain::OffChain;
+use folkmoot_services::register::Privacy;
 use folkmoot_services::register::members::has_ended;
-use folkmoot_services::register::{Privacy, Readable, Registers};
-use folkmoot_services::site_names::SiteNames;
-use folkmoot_services::{Caller, Context};
-use folkmoot_words::{Language, TimeZone, Words};
+use folkmoot_services::secret::{id_of, random_token};
+use folkmoot_services::sessions::Expiring;
+use folkmoot_words::{Language, TimeZone};
 
 use super::form_count::{FormCount, split_token};
+use super::sent_to::SentTo;
 use super::uploaded_archive::UploadResult;
 use super::values::{Values, value};
 use crate::error::Refusal;
-use crate::site::client_addr::{ClientAddr, KnownMember};
-use crate::site::sessions::Session;
-use crate::site::token::{id_of, random_token};
-use crate::site::transfer_progress::TransferProgress;
-use crate::site::{Pages, Site};
+use crate::site::Pages;
 
 /// The name of the cookie and of the form field that must match in every POST.
 pub(crate) const CSRF: &str = "csrf";
@@ -39,14 +37,8 @@ pub(crate) const FILE: &str = "file";
 pub(crate) const KEPT_FILE: &str = "kept-file";
 
 pub(crate) struct RequestContext {
-    pub(crate) site: Arc<Site>,
-    /// The groups that the visitor may read, with their private texts resolved.
-    pub(crate) model: Arc<Model>,
-    /// Every group, as the chain has it. Use it only where a visitor who isn't a member has business with a group.
-    pub(crate) chain: Arc<Model>,
-    /// Set by [`Self::load_session`].
-    pub(crate) readable: Readable,
-    pub(crate) words: Words,
+    /// A stranger's until [`Self::load_session`].
+    pub(crate) visit: Visit,
     pub(crate) uri: Uri,
     pub(crate) headers: HeaderMap,
     pub(crate) from: ClientAddr,
@@ -60,8 +52,6 @@ pub(crate) struct RequestContext {
     pub(crate) is_session_unknown: bool,
     /// Set by [`Self::renew_session`].
     pub(super) is_renewed: bool,
-    /// Set if a script calls the REST API with a member's token.
-    pub(crate) grant: Option<Grant>,
     /// This browser's CSRF secret. Forms and the cookie have [`Self::form_token`].
     pub(crate) csrf: String,
     pub(crate) form_count: FormCount,
@@ -77,19 +67,23 @@ pub(crate) struct RequestContext {
     pub(crate) transfer_progress: TransferProgress,
     pub(crate) segments: Values,
     cookies: Values,
-    mail_hints: MailHints,
-    off_chain: OffChain,
+}
+
+impl Deref for RequestContext {
+    type Target = Visit;
+
+    fn deref(&self) -> &Visit {
+        &self.visit
+    }
 }
 
 impl RequestContext {
-    pub(crate) fn new(Pages(site): &Pages, head: &Parts) -> Self {
-        let cookies = site.cookies_of(&head.headers);
+    pub(crate) fn new(pages: &Pages, head: &Parts) -> Self {
+        let cookies = SentTo::new(&pages.site, &head.headers).cookies();
         let accepted = head
             .headers
             .get(header::ACCEPT_LANGUAGE)
             .and_then(|tags| tags.to_str().ok());
-        let uri = whole_uri(head).clone();
-        let chain = site.model_for(uri.path());
         let query: Values =
             serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
         // Feed readers send no cookies, so preferences may also be in the query.
@@ -98,29 +92,34 @@ impl RequestContext {
             .and_then(|code| Language::among(code))
             .or_else(|| Language::among(accepted?))
             .unwrap_or(Language::English);
-        site.registers.find_missing(&chain);
-        let model = site.registers.view(&chain, &Readable::new(), language);
-        let words = Words {
-            language,
-            zone: chosen("zone")
-                .and_then(|zone| TimeZone::get(zone).ok())
-                .unwrap_or(TimeZone::UTC),
-            denominations: Arc::clone(&site.settings.denominations),
-            names: Some(Arc::new(SiteNames {
-                proxy_code: site.proxy_code(),
-                model: Arc::clone(&model),
-                chain: Arc::clone(&chain),
-            })),
-            group: String::new(),
-            isolates: true,
-        };
+        let zone = chosen("zone")
+            .and_then(|zone| TimeZone::get(zone).ok())
+            .unwrap_or(TimeZone::UTC);
+        let chain = model_for(&pages.site, whole_uri(head).path());
+        let visit = Visit::new(&pages.site, chain, language, zone);
+        Self::of_parts(visit, head, cookies, query)
+    }
+
+    /// Creates the context in which a mail or a feed is written.
+    pub(crate) fn of_visit(visit: Visit) -> Self {
+        let (head, ()) = axum::http::Request::new(()).into_parts();
+        let key = visit.signed_in().map(str::to_owned);
+        Self {
+            wallet: key
+                .as_deref()
+                .and_then(|key| folkmoot_wallets::wallet_of(key).ok()),
+            session: key.map(Session::Wallet),
+            ..Self::of_parts(visit, &head, Values::new(), Values::new())
+        }
+    }
+
+    fn of_parts(visit: Visit, head: &Parts, cookies: Values, query: Values) -> Self {
         let (csrf, forms_sent) = split_token(value(&cookies, CSRF));
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
             session: None,
             is_session_unknown: false,
             is_renewed: false,
-            grant: None,
             csrf: if csrf.is_empty() {
                 random_token()
             } else {
@@ -138,63 +137,29 @@ impl RequestContext {
             archive: head.extensions.get().cloned(),
             transfer_progress: head.extensions.get().cloned().unwrap_or_default(),
             segments: Values::new(),
-            site: Arc::clone(site),
-            model,
-            chain,
-            readable: Readable::new(),
-            words,
-            uri,
+            uri: whole_uri(head).clone(),
+            visit,
             cookies,
-            mail_hints: MailHints::default(),
-            off_chain: OffChain::new(site.intake.uptime()),
         }
     }
 
     /// Creates the context in which a feed shows what anybody can see of a wallet's inbox.
-    pub(crate) fn about_wallet(site: &Arc<Site>, wallet: &str, like: &Words) -> Self {
-        let (head, ()) = axum::http::Request::new(()).into_parts();
-        let mut req = Self::new(&Pages(Arc::clone(site)), &head);
-        req.wallet = folkmoot_wallets::wallet_of(wallet).ok();
-        req.words.language = like.language;
-        req.words.zone = like.zone.clone();
-        req
-    }
-
-    /// Creates the context in which a member's mail or private feed is written. The caller must have checked that the
-    /// member asked for it while signed in.
-    pub(crate) async fn on_behalf_of(
-        site: &Arc<Site>,
-        wallet: &str,
-        like: &Words,
-    ) -> Result<Self, Refusal> {
-        Self::on_behalf_of_through(site, wallet, like, &site.db).await
-    }
-
-    /// Like [`Self::on_behalf_of`], and checks the registers through `db`, whose cache several members can share.
-    pub(crate) async fn on_behalf_of_through(
-        site: &Arc<Site>,
-        wallet: &str,
-        like: &Words,
-        db: &Database,
-    ) -> Result<Self, Refusal> {
-        let mut req = Self::about_wallet(site, wallet, like);
-        req.session = Some(Session::Wallet(wallet.to_owned()));
-        let sum_of_versions = Registers::sum_of_versions(db, &req.chain).await?;
-        req.load_registers(Some(sum_of_versions)).await?;
-        // Nobody can act on a suspended group's news, and its texts may be the abuse.
-        let restrictions = &site.registers.restrictions;
-        if restrictions.has_suspensions() {
-            let groups = &mut Arc::make_mut(&mut req.model).groups;
-            groups.retain(|address, _| !restrictions.is_suspended(address));
+    pub(crate) fn about_wallet(&self, wallet: &str) -> Self {
+        Self {
+            wallet: folkmoot_wallets::wallet_of(wallet).ok(),
+            ..Self::of_visit(self.site.public_visit(&self.words))
         }
-        Ok(req)
+    }
+
+    /// Creates the context in which a member's private feed is written. The caller must have checked that the member
+    /// asked for it while signed in.
+    pub(crate) async fn on_behalf_of(&self, wallet: &str) -> Result<Self, Refusal> {
+        Ok(Self::of_visit(self.site.visit(wallet, &self.words).await?))
     }
 
     /// Looks up the session cookie. If the database fails, the session is unknown, and public pages still work.
     pub(crate) async fn load_session(&mut self) {
-        let tokens = &self.site.tokens;
-        let found = tokens.session(self.cookie("session"), &self.chain, self.clock());
-        let found = found.await;
+        let found = self.site.session(self.cookie("session"), &self.chain).await;
         // Browsers share cookies between the ports of a host, so the sign-in may belong to another site on localhost.
         let is_unknown = matches!(found, Ok(None)) && !self.cookie("session").is_empty();
         if is_unknown && (self.is_stranger() || self.has_demo_wallet()) {
@@ -227,70 +192,39 @@ impl RequestContext {
                 .all(|group| group.recoveries_for(key).is_empty())
     }
 
-    /// `sum_of_versions` saves a query if it was read with the session.
+    /// Signs the visit in, if the session belongs to the visitor's wallet.
     pub(super) async fn load_registers(
         &mut self,
         sum_of_versions: Option<i64>,
     ) -> Result<(), Refusal> {
-        let (registers, db) = (&self.site.registers, &self.site.db);
-        folkmoot_services::register::inherit_privacy(registers, db, &self.chain).await?;
-        let Some(wallet) = self.signed_in() else {
-            registers.refresh_if_old(db, self.clock());
-            return Ok(());
-        };
-        match sum_of_versions {
-            Some(sum) => registers.refresh_to(db, sum).await?,
-            None => registers.refresh(db).await?,
-        }
-        self.readable = registers
-            .readable_after_refresh(db, &self.chain, wallet)
-            .await?;
-        if let Some(grant) = &self.grant {
-            grant.narrow_registers(&self.chain, &mut self.readable);
-        }
-        self.model = self.view_of(&self.chain);
-        self.words.names = Some(Arc::new(SiteNames {
-            proxy_code: self.site.proxy_code(),
-            model: Arc::clone(&self.model),
-            chain: Arc::clone(&self.chain),
-        }));
-        Ok(())
-    }
-
-    /// Returns what the visitor may see of a model, such as a later one than this request began with.
-    pub(crate) fn view_of(&self, chain: &Arc<Model>) -> Arc<Model> {
-        let model = (self.site.registers).view(chain, &self.readable, self.words.language);
-        match &self.grant {
-            Some(grant) => grant.narrow_model(chain, model),
-            None => model,
-        }
-    }
-
-    fn caller(&self) -> Caller<'_> {
-        match &self.grant {
-            Some(grant) => grant.caller(),
-            None => self.signed_in().map_or(Caller::Anonymous, Caller::Wallet),
-        }
+        let proven = self.session.as_ref().and_then(Session::wallet);
+        let named = self.wallet.as_ref().map(Wallet::key);
+        let wallet = proven.filter(|_| proven == named);
+        Ok(self.visit.load(wallet, sum_of_versions).await?)
     }
 
     /// Returns the context in which a service acts for the visitor.
     pub(crate) fn services(&self) -> Context<'_> {
-        Context {
-            db: &self.site.db,
-            registers: &self.site.registers,
-            caches: &self.site.caches,
-            links: self.site.intake.links(),
-            shared_costs: Some(self),
-            chain: &self.chain,
-            model: &self.model,
-            readable: &self.readable,
-            words: &self.words,
-            caller: self.caller(),
-            prefix: &self.site.settings.prefix,
-            clock: self.clock(),
-            mail_hints: &self.mail_hints,
-            off_chain: &self.off_chain,
-        }
+        self.visit.context()
+    }
+
+    pub(crate) fn sent_to(&self) -> SentTo<'_> {
+        SentTo::new(&self.site, &self.headers)
+    }
+
+    /// Stores a short-lived value within this client's quota, and returns its token.
+    pub(crate) async fn store(&self, value: &impl Expiring) -> Result<String, Refusal> {
+        let token = random_token();
+        self.store_as(&token, value).await.map(|()| token)
+    }
+
+    /// Stores a value under a token that the caller has chosen, unless that token is in use.
+    pub(crate) async fn store_as(&self, token: &str, value: &impl Expiring) -> Result<(), Refusal> {
+        self.site
+            .tokens
+            .put(token, value, self.from.0, self.clock())
+            .await?;
+        Ok(())
     }
 
     /// Returns a model that has the original of a mirror, even if the group has since left that joint group.
@@ -319,16 +253,6 @@ impl RequestContext {
     /// Returns the path and query of this request.
     pub(crate) fn local_url(&self) -> &str {
         crate::paths::local(self.uri.path_and_query().map_or("/", |here| here.as_str()))
-    }
-
-    /// Returns the time of the latest block, in Unix seconds.
-    pub(crate) fn now(&self) -> u64 {
-        self.model.now.at
-    }
-
-    /// Returns the relayer's wall clock, in Unix seconds.
-    pub(crate) fn clock(&self) -> u64 {
-        self.site.intake.now()
     }
 
     pub(crate) fn cookie(&self, name: &str) -> &str {
@@ -449,14 +373,16 @@ impl RequestContext {
         self.signed_in()
             .is_some_and(|key| restrictions.names_host(key))
     }
+}
 
-    /// Returns the visitor's wallet if it has a valid session.
-    pub(crate) fn signed_in(&self) -> Option<&str> {
-        let proven = self.session.as_ref()?.wallet()?;
-        self.wallet
-            .as_ref()
-            .map(Wallet::key)
-            .filter(|key| *key == proven)
+/// Returns the latest model. It has dropped groups only for the host, and where members export or erase data.
+fn model_for(site: &Site, path: &str) -> Arc<Model> {
+    let segments = path.trim_start_matches("/api/v1").split('/').skip(1);
+    match segments.collect::<Vec<_>>().as_slice() {
+        ["host" | "my-data", ..] | ["groups", _, "move" | "archive" | "my-data", ..] => {
+            site.model_with_dropped()
+        }
+        _ => site.exchange.chain(),
     }
 }
 

@@ -1,13 +1,13 @@
 //! Reads and writes cookies.
 
-use axum::http::{HeaderMap, header};
+use axum::http::header;
 use cookie::time::Duration;
 use cookie::{Cookie, SameSite};
 use folkmoot_rules::Seconds;
+use folkmoot_runtime::sessions::{CARD_LIFETIME, SESSION_LIFETIME};
 
+use super::sent_to::SentTo;
 use super::values::Values;
-use crate::site::Site;
-use crate::site::sessions::{CARD_LIFETIME, SESSION_LIFETIME};
 
 /// The lifetime of cookies that hold preferences.
 const PREFERENCE_LIFETIME: Seconds = Seconds::days(365);
@@ -21,14 +21,14 @@ pub(crate) const NEW_PASSKEY_COOKIE: &str = "new-passkey";
 /// See `seen.rs`.
 pub(super) const SEEN_COOKIE: &str = "seen";
 
-impl Site {
-    fn is_secure(&self, headers: &HeaderMap) -> bool {
-        self.origin_for(headers).starts_with("https://")
+impl SentTo<'_> {
+    fn is_secure(self) -> bool {
+        self.origin().starts_with("https://")
     }
 
     /// The `__Host-` prefix stops a neighbouring domain from planting a cookie.
-    pub(crate) fn cookie_prefix(&self, headers: &HeaderMap) -> &'static str {
-        if self.is_secure(headers) {
+    pub(crate) fn cookie_prefix(self) -> &'static str {
+        if self.is_secure() {
             "__Host-folkmoot-"
         } else {
             "folkmoot-"
@@ -37,13 +37,7 @@ impl Site {
 
     /// Formats a `Set-Cookie` header. An empty value deletes the cookie. Cookies about the holder of a voting card end
     /// with the card's session.
-    pub(crate) fn cookie(
-        &self,
-        headers: &HeaderMap,
-        name: &str,
-        value: &str,
-        is_for_card: bool,
-    ) -> String {
+    pub(crate) fn cookie(self, name: &str, value: &str, is_for_card: bool) -> String {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
             "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
@@ -53,21 +47,21 @@ impl Site {
             SEED_COOKIE | RETURN_COOKIE | NEW_PASSKEY_COOKIE => Seconds::days(1),
             _ => PREFERENCE_LIFETIME,
         };
-        Cookie::build((format!("{}{name}", self.cookie_prefix(headers)), value))
+        Cookie::build((format!("{}{name}", self.cookie_prefix()), value))
             .path("/")
             .max_age(Duration::seconds(age.0.cast_signed()))
             .http_only(true)
             .same_site(SameSite::Lax)
-            .secure(self.is_secure(headers))
+            .secure(self.is_secure())
             .to_string()
     }
 
     /// Returns a request's cookies that belong to this site, without their prefix. Malformed ones are ignored.
-    pub(crate) fn cookies_of(&self, headers: &HeaderMap) -> Values {
-        let lines = headers.get_all(header::COOKIE).iter();
+    pub(crate) fn cookies(self) -> Values {
+        let lines = self.headers.get_all(header::COOKIE).iter();
         let all =
             lines.flat_map(|line| Cookie::split_parse(String::from_utf8_lossy(line.as_bytes())));
-        let prefix = self.cookie_prefix(headers);
+        let prefix = self.cookie_prefix();
         let own = |cookie: Cookie<'_>| {
             let name = cookie.name().strip_prefix(prefix)?;
             Some((name.to_owned(), cookie.value().to_owned()))

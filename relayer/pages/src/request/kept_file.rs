@@ -2,12 +2,12 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use folkmoot_services::secret::random_token;
 
 use super::answer::{Answer, Reply};
 use super::context::{FILE, KEPT_FILE, RequestContext};
 use super::unsent::Unsent;
 use super::values::{Values, value};
-use crate::site::token::random_token;
 
 impl RequestContext {
     /// Gives a new upload its reference, or loads the file that the form refers to.
@@ -41,12 +41,7 @@ impl RequestContext {
         }
         let kept = self.upload();
         // If this fails, the form asks for the file again.
-        drop(
-            self.site
-                .tokens
-                .put_as(token, &kept, self.from, self.clock())
-                .await,
-        );
+        drop(self.store_as(token, &kept).await);
     }
 
     /// Stores the upload of a proposal whose sender's session has ended, and returns its reference. Only the member
@@ -59,8 +54,7 @@ impl RequestContext {
         self.chain.seats_of(key).next()?;
         let mut kept = self.upload();
         key.clone_into(&mut kept.wallet);
-        let tokens = &self.site.tokens;
-        tokens.put(&kept, self.from, self.clock()).await.ok()
+        self.store(&kept).await.ok()
     }
 
     /// Adds the name of the file that a form refers to, or drops a reference that the visitor can't use.

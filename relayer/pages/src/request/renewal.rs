@@ -1,7 +1,8 @@
 //! Keeps a browser signed in for as long as it is used.
 
+use folkmoot_services::secret::id_of;
+
 use super::context::{CSRF, RequestContext};
-use crate::site::token::id_of;
 
 /// A member can't act without any one of these cookies.
 const COOKIES: [&str; 3] = ["session", "wallet", CSRF];

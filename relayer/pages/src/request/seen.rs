@@ -4,13 +4,13 @@
 
 use std::time::Duration;
 
-use axum::http::HeaderMap;
 use folkmoot_database::Dialect;
+use folkmoot_runtime::Site;
 
 use super::context::RequestContext;
 use super::cookies::SEEN_COOKIE;
+use super::sent_to::SentTo;
 use super::values::value;
-use crate::site::Site;
 
 /// Another process looks for new groups every two seconds, and then has to read them.
 const TIMEOUT: Duration = Duration::from_secs(6);
@@ -21,22 +21,24 @@ fn parse(cookie: &str) -> Option<(u64, &str)> {
     Some((height.parse().ok()?, group))
 }
 
-impl Site {
-    fn may_have_other_processes(&self) -> bool {
-        self.db.dialect() == Dialect::Postgres
-    }
+fn may_have_other_processes(site: &Site) -> bool {
+    site.db.dialect() == Dialect::Postgres
+}
 
+impl SentTo<'_> {
     /// Waits briefly until this process has read what the browser has seen.
-    pub(crate) async fn wait_for_seen(&self, headers: &HeaderMap) {
-        if !self.may_have_other_processes() {
+    pub(crate) async fn wait_for_seen(self) {
+        if !may_have_other_processes(self.site) {
             return;
         }
-        let cookies = self.cookies_of(headers);
+        let cookies = self.cookies();
         if let Some((height, group)) = parse(value(&cookies, SEEN_COOKIE)) {
-            self.model_once(TIMEOUT, |model| {
-                model.now.height.0 >= height && (group.is_empty() || model.group(group).is_some())
-            })
-            .await;
+            self.site
+                .model_once(TIMEOUT, |model| {
+                    model.now.height.0 >= height
+                        && (group.is_empty() || model.group(group).is_some())
+                })
+                .await;
         }
     }
 }
@@ -46,7 +48,7 @@ impl RequestContext {
     /// timed out isn't repeated.
     pub(crate) fn seen_cookie(&self) -> Option<(&'static str, String)> {
         let is_anonymous = self.wallet.is_none() && self.posted.is_empty();
-        if is_anonymous || !self.site.may_have_other_processes() {
+        if is_anonymous || !may_have_other_processes(&self.site) {
             return None;
         }
         let model = self.site.model.borrow().clone();

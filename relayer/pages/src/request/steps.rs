@@ -58,7 +58,7 @@ impl RequestContext {
             return reply;
         }
         let step = Unsent::new(self, values);
-        let Ok(token) = self.site.tokens.put(&step, self.from, self.clock()).await else {
+        let Ok(token) = self.store(&step).await else {
             return reply;
         };
         // A redirect would lose the secret. The script sets the address once the visitor leaves the page.

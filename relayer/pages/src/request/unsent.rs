@@ -1,13 +1,14 @@
 //! Keeps a form that hasn't been saved yet: while its sender signs in, or so that Back and reload can show it again.
 
 use folkmoot_rules::Seconds;
+use folkmoot_services::secret::id_of;
+use folkmoot_services::sessions::Expiring;
 use serde::{Deserialize, Serialize};
 
 use super::context::{FILE, KEPT_FILE, RequestContext};
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::paths;
-use crate::site::token::{Expiring, id_of};
 
 /// The query parameter with the token of a form that was posted without a session.
 const PARAMETER: &str = "unsent";
@@ -96,11 +97,7 @@ impl RequestContext {
             values.insert(KEPT_FILE.to_owned(), reference);
         }
         let unsent = Unsent::new(self, values);
-        let token = self
-            .site
-            .tokens
-            .put(&unsent, self.from, self.clock())
-            .await?;
+        let token = self.store(&unsent).await?;
         Ok(paths::with(self.local_url(), &[(PARAMETER, &token)]))
     }
 
@@ -125,9 +122,10 @@ impl RequestContext {
     /// Deletes every form and file that is kept for this browser.
     pub(crate) async fn forget_unsent(&self) -> Result<(), Refusal> {
         let start = format!(r#"{{"browser":"{}""#, self.browser_id());
-        self.site
+        Ok(self
+            .site
             .tokens
             .remove_starting_with::<Unsent>(&start)
-            .await
+            .await?)
     }
 }

@@ -17,7 +17,7 @@ fn listed(group: &Group) -> &[String] {
 
 /// Returns the account with which this site signs for the group.
 fn site_account(req: &RequestContext, group: &Group) -> Option<String> {
-    let signer = req.site.intake.group_signer(group.address())?;
+    let signer = req.site.group_signer(group.address())?;
     signer.address(&req.site.settings.prefix).ok()
 }
 

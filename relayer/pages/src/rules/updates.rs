@@ -42,15 +42,15 @@ impl Update {
         req: &RequestContext,
         group: &Group,
     ) -> Result<bool, Refusal> {
-        let intake = &req.site.intake;
+        let site = &req.site;
         Ok(match (self, bylaws(group)) {
             (Self::Contract, _) => {
                 is_earlier_contract(&group.state.about.group.contract)
-                    && intake.upgrades_by_vote().await?
+                    && site.code.upgrades_by_vote().await?
             }
             (Self::BallotBox, Some(bylaws)) => {
-                intake.upgrades_by_vote().await?
-                    && intake.is_earlier_box(&bylaws.ballot_box).await?
+                site.code.upgrades_by_vote().await?
+                    && site.boxes.is_earlier(&bylaws.ballot_box).await?
             }
             (Self::BallotBox, None) => false,
         })
@@ -95,14 +95,13 @@ impl Update {
     }
 
     async fn action(self, req: &RequestContext, group: &Group) -> Result<Action, Refusal> {
-        let intake = &req.site.intake;
         Ok(match self {
             Self::Contract => Action::Upgrade {
-                code_id: intake.current_code().await?,
+                code_id: Box::pin(req.site.code.ensure()).await?,
             },
             Self::BallotBox => {
                 let old = bylaws(group).ok_or_else(|| Refusal::missing("no-such-path"))?;
-                let ballot_box = intake.current_ballot_box().await?;
+                let ballot_box = Box::pin(req.site.boxes.ensure_current()).await?;
                 Action::AdoptBylaws(Box::new(Bylaws {
                     ballot_box,
                     ..old.clone()
@@ -128,7 +127,7 @@ fn bylaws(group: &Group) -> Option<&Bylaws> {
 
 /// Whether the chain can run other contracts than this release's. False too if its node doesn't answer in time.
 pub(crate) async fn runs_other_code(req: &RequestContext) -> bool {
-    let answer = tokio::time::timeout(NODE_TIMEOUT, req.site.intake.upgrades_by_vote()).await;
+    let answer = tokio::time::timeout(NODE_TIMEOUT, req.site.code.upgrades_by_vote()).await;
     matches!(answer, Ok(Ok(true)))
 }
 
@@ -171,7 +170,7 @@ pub(crate) async fn warn_of_other_code(page: &mut Page<'_>, group: &Group, propo
         let Action::Upgrade { code_id } = action else {
             continue;
         };
-        let is_current = req.site.intake.is_current_code(*code_id);
+        let is_current = req.site.code.is_current(*code_id);
         match tokio::time::timeout(NODE_TIMEOUT, is_current).await {
             Ok(Ok(true)) => {}
             Ok(Ok(false)) => page.warning(req.t("code-not-standard")),

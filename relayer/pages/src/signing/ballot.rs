@@ -65,7 +65,7 @@ pub(crate) async fn ballot(
         reason,
         expires: None,
     };
-    let service = req.site.intake.service();
+    let service = req.site.service();
     let form = service
         .ballot_form(group.address(), view.proposal, &request)
         .await;
@@ -160,7 +160,7 @@ pub(crate) async fn submit_signed_ballot(
         })
     };
     // A network takes seconds for a block, and a waiting request counts against the limit on requests at once.
-    let timeout = match req.site.host.get() {
+    let timeout = match req.site.host.as_ref() {
         Some(_) => COUNT_TIMEOUT,
         None => Duration::ZERO,
     };

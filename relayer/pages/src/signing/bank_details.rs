@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::routes::{BankDetailsForm, BankDetailsSignature};
 use folkmoot_services::books::{bank_account, bank_details};
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::secret::random_token;
 
 use super::challenge::check_origin;
 use super::prepare::{signatures_needed, text_message};
@@ -12,7 +13,6 @@ use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{RequestContext, Submission};
-use crate::site::token::random_token;
 
 /// Stores a signing request, which can be signed on its page or over REST.
 pub(crate) async fn prepare(
@@ -83,7 +83,7 @@ async fn store(
         author: req.browser_id(),
         receipt: None,
     };
-    let request = req.site.tokens.put(&request, req.from, req.clock()).await?;
+    let request = req.store(&request).await?;
     Ok(BankDetailsForm { request, text })
 }
 

@@ -51,7 +51,7 @@ fn sentence(req: &RequestContext, key: &str) -> Value {
 
 /// False until the host has given the site its address, to which a passkey is bound.
 pub(super) fn allows_passkeys(req: &RequestContext) -> bool {
-    let host = req.site.host.get();
+    let host = req.site.host.as_ref();
     host.is_none_or(|host| host.public_url().is_some())
 }
 
@@ -86,9 +86,9 @@ pub(crate) fn wallet_buttons(
     ] {
         setup[key] = value.into();
     }
-    if let Some(endpoints) = &*req.site.endpoints.borrow() {
+    if let Some(endpoints) = &req.site.settings.endpoints {
         setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": req.site.settings.prefix, "denom": req.site.settings.denom });
-        setup["suggest"]["isFree"] = req.site.host.get().is_some().into();
+        setup["suggest"]["isFree"] = req.site.host.is_some().into();
     }
     if task == "create" {
         if let Some((_, seat)) = req.seats().first() {

@@ -6,6 +6,8 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::SignInChallenge;
 use folkmoot_rules::Seconds;
+use folkmoot_services::secret::random_token;
+use folkmoot_services::sessions::Expiring;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -13,7 +15,6 @@ use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use super::request::parse_answer;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::site::token::{Expiring, random_token};
 
 /// The form field with the keys that fitted the visitor's previous signature.
 pub(super) const CANDIDATES: &str = "candidates";
@@ -63,8 +64,7 @@ pub(crate) async fn create(
         nonce,
         issued,
     };
-    let tokens = &req.site.tokens;
-    let token = tokens.put(&challenge, req.from, req.clock()).await?;
+    let token = req.store(&challenge).await?;
     Ok(SignInChallenge {
         challenge: token,
         text,

@@ -14,7 +14,7 @@ use crate::request::RequestContext;
 
 /// Returns the visitor's throwaway key, if this is a demo site and the key belongs to `wallet`.
 pub(crate) fn key_of(req: &RequestContext, wallet: &Wallet) -> Option<EthereumSigner> {
-    req.site.playground.get()?;
+    req.site.demo.as_ref()?;
     req.demo_key_of(wallet)
 }
 

@@ -9,6 +9,7 @@ use folkmoot_services::deciding::choices::{self, Choices};
 use folkmoot_services::meetings::{Meeting, ToSign, hold_for_meeting, room};
 use folkmoot_services::preflight::{self, Checked, Mode, Relayer};
 use folkmoot_services::register::unsigned::Prepared;
+use folkmoot_services::secret::random_token;
 use folkmoot_wallets::SignInService;
 
 use super::request::{SigningKind, SigningRequest};
@@ -16,7 +17,6 @@ use super::{deciders, demo_key, own_vote};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
-use crate::site::token::random_token;
 use crate::ui::waiting_notice;
 
 /// How long a sign-in message is valid.
@@ -25,8 +25,8 @@ pub(crate) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
 impl RequestContext {
     pub(crate) fn relayer(&self) -> Relayer<'_> {
         Relayer {
-            service: self.site.intake.service(),
-            node: self.site.intake.chain(),
+            service: self.site.service(),
+            node: &self.site.client,
         }
     }
 }
@@ -135,7 +135,7 @@ async fn route_and_check(
 }
 
 pub(crate) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {
-    let origin = req.site.origin_for(&req.headers);
+    let origin = req.sent_to().origin();
     SignInService::new(origin, &req.site.settings.chain_id, SIGN_IN_LIFETIME)
 }
 
@@ -249,7 +249,7 @@ pub(super) async fn store_and_redirect(
         is_private: has_private_data && is_own,
         receipt,
     };
-    let token = req.site.tokens.put(&request, req.from, req.clock()).await?;
+    let token = req.store(&request).await?;
     if let Some(receipt) = &request.receipt {
         return Ok(Answer::redirect(format!(
             "/receipts/{receipt}?paper={token}"

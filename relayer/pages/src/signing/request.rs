@@ -11,6 +11,7 @@ use folkmoot_rules::{ProposalId, SeatId, Seconds};
 use folkmoot_services::deciding::choices::Choices;
 use folkmoot_services::preflight::Warning;
 use folkmoot_services::register::unsigned::Prepared;
+use folkmoot_services::sessions::Expiring;
 use folkmoot_wallets::NormalizeError;
 use folkmoot_wallets::{normalize_signature, normalize_text_signature};
 use serde::{Deserialize, Serialize};
@@ -19,7 +20,6 @@ use serde_json::{Value, json};
 use super::member_list::restore_list;
 use crate::error::Refusal;
 use crate::request::{Answer, RequestContext, Submission};
-use crate::site::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
@@ -174,7 +174,7 @@ impl SigningKind {
         group: &str,
         signatures: Vec<WalletSignature>,
     ) -> Result<String, Refusal> {
-        let service = req.site.intake.service();
+        let service = req.site.service();
         match self {
             Self::Ballot {
                 proposal, ballot, ..

@@ -2,11 +2,11 @@
 
 use axum::http::header;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_runtime::UserAgent;
+use folkmoot_runtime::sessions::{Device, Session};
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext, SEED_COOKIE};
-use crate::site::sessions::{Device, Session};
-use crate::site::user_agent::UserAgent;
 
 /// The form field and the cookie that mark a passkey without a backup. Only the browser can tell.
 pub(super) const UNSYNCED: &str = "unsynced";
@@ -44,8 +44,7 @@ pub(crate) async fn create_session(
     let agent = UserAgent::parse(agent.unwrap_or_default());
     let mut device = Device::new(wallet.key(), agent, &req.chain, req.clock());
     device.is_card = req.presents_card();
-    let (tokens, session) = (&req.site.tokens, Session::Device(device));
-    tokens.put(&session, req.from, req.clock()).await
+    req.store(&Session::Device(device)).await
 }
 
 /// Ends this browser's session, and remembers a wallet that hasn't signed anything. That is enough for public pages.

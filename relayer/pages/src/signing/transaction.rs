@@ -4,13 +4,13 @@ use cosmwasm_std::Coin;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
+use folkmoot_protocol::intake::Call;
 use folkmoot_words::say;
 use serde_json::json;
 
 use super::advice::wallet_apps;
 use super::buttons::wallet_buttons;
 use super::screens::{ReceiptScreen, SignScreen, State, Summary};
-use crate::Call;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
@@ -54,11 +54,11 @@ pub(crate) async fn transaction_from(
     if let Ok(answer) = serde_json::from_str(req.form_value("signed")) {
         // An error returns to the form, not to signing. The transaction may still be pending, and the member could pay
         // twice.
-        let (height, tx) = intake.send(call, &answer).await?;
+        let (height, tx) = Box::pin(intake.send_transaction(call, &answer)).await?;
         req.site.model_at(height).await;
         return receipt(req, group, message, height, &tx);
     }
-    let document = intake.draft(call).await?;
+    let document = Box::pin(intake.draft_transaction(call)).await?;
     let fee: Vec<Coin> =
         serde_json::from_value(document["fee"]["amount"].clone()).unwrap_or_default();
     let mut page = Page::named(req, "sign");

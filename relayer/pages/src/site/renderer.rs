@@ -8,10 +8,8 @@ use std::task::{Context, Poll, Wake, Waker};
 use std::thread::{self, Thread};
 use std::time::{Duration, Instant};
 
+use folkmoot_server::{ClientAddr, ClientQueues, ClientTurn, KnownMember, QueueFull};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
-
-use super::client_addr::{ClientAddr, KnownMember};
-use super::client_queue::{ClientQueues, ClientTurn, QueueFull};
 
 /// One slow page must not keep all other visitors waiting, even on a single processor.
 const MIN_THREADS: usize = 2;

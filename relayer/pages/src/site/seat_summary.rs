@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_journal::{Group, GroupCache};
 use folkmoot_rules::SeatId;
+use folkmoot_runtime::Site;
 
 #[derive(Default)]
 pub(crate) struct SeatSummary {
@@ -17,6 +18,11 @@ pub(crate) struct SeatSummary {
 }
 
 impl SeatSummary {
+    /// `group` must come from the chain's model, which all readers share.
+    pub(crate) fn of(site: &Site, group: &Arc<Group>) -> Arc<Self> {
+        site.caches.get::<GroupCache<Self>>().get(group, Self::new)
+    }
+
     fn new(group: &Group) -> Self {
         let mut summary = Self::default();
         for seat in group.state.seats.held() {
@@ -31,15 +37,5 @@ impl SeatSummary {
             }
         }
         summary
-    }
-}
-
-#[derive(Default)]
-pub(crate) struct SeatSummaries(GroupCache<SeatSummary>);
-
-impl SeatSummaries {
-    /// `group` must come from the chain's model, which all readers share.
-    pub(crate) fn of(&self, group: &Arc<Group>) -> Arc<SeatSummary> {
-        self.0.get(group, SeatSummary::new)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
-use super::client_addr::ClientAddr;
+use folkmoot_server::ClientAddr;
 
 /// The most streams per client address. A meeting behind one router may need more, and its other pages fall back to
 /// polling.

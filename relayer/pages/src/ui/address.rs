@@ -14,7 +14,7 @@ impl RequestContext {
     /// Returns a warning if the site's links open only on its own computer.
     pub(crate) fn local_link_warning(&self) -> Option<String> {
         let origin = self.site.settings.origin.as_str();
-        let is_demo = self.site.playground.get().is_some();
+        let is_demo = self.site.demo.is_some();
         (is_loopback(origin) && !is_demo).then(|| say!(self.words, "links-are-local", url = origin))
     }
 }
@@ -29,7 +29,7 @@ pub(crate) fn warn_if_local(page: &mut Page<'_>) {
 /// Tells a visitor at a new address why their passkey isn't offered there.
 pub(crate) fn announce_move(page: &mut Page<'_>) {
     let req = page.req;
-    if req.site.is_misaddressed(&req.headers) {
+    if req.sent_to().is_misaddressed() {
         let origin = req.site.settings.origin.as_str();
         page.warning(say!(req.words, "moved-wrong-name", url = origin));
         return;
@@ -39,7 +39,7 @@ pub(crate) fn announce_move(page: &mut Page<'_>) {
     };
     let is_member = req.signed_in().is_some() && !req.seats().is_empty();
     let has_just_moved = !req.query_param("moved").is_empty();
-    if is_member || has_just_moved || req.site.earlier_address(&req.headers).is_some() {
+    if is_member || has_just_moved || req.sent_to().earlier_address().is_some() {
         return;
     }
     let text = say!(req.words, "moved-notice", host = host_of(former));

@@ -2,13 +2,13 @@
 
 use askama::Template;
 use folkmoot_input::clean;
+use folkmoot_services::secret::random_token;
 use folkmoot_words::say;
 
 use super::components::PersonPicker;
 pub(crate) use super::control::{Control, Layout};
 use super::field::Field;
 use crate::request::{RequestContext, Submission, Values, value};
-use crate::site::token::random_token;
 
 /// The hidden field that identifies which of a page's forms was submitted.
 const FORM_ID: &str = "form";

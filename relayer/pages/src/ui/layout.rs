@@ -160,7 +160,7 @@ impl Page<'_> {
 }
 
 fn pause_notice(req: &RequestContext) -> Option<String> {
-    match req.site.intake.uptime().pace {
+    match req.site.clock.uptime().pace {
         Pace::Running => None,
         Pace::Paused => Some(req.t("site-paused")),
         Pace::CatchingUp => Some(req.t("site-catching-up")),

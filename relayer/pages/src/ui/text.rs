@@ -341,7 +341,7 @@ impl RequestContext {
             {
                 self.say("its-relayer")
             }
-            None if (self.site.host.get()).is_some_and(|host| host.is_operator(address)) => {
+            None if (self.site.host.as_ref()).is_some_and(|host| host.is_operator(address)) => {
                 self.say("site-operator")
             }
             None => return Text::code(address),

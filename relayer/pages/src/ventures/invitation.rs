@@ -193,7 +193,7 @@ async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, number: usize, group: &Gro
         page.attempt(match accepted {
             Ok(plan) if can_vote => propose(req, group, &plan, chosen).await,
             Ok(plan) => Ok(Answer::redirect(components::path(&plan))),
-            Err(refusal) => Err(refusal),
+            Err(error) => Err(error.into()),
         });
     }
     page.check(&form);

@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_mail::{Handover, partners};
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PlanStage, VentureVotes};
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::secret::random_token;
 use folkmoot_services::ventures::{self, Issued, MAX_INVITED, Plan, PlanKind};
 use folkmoot_words::say;
 
@@ -15,7 +16,6 @@ use super::terms_form::{TermsForm, typed};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
-use crate::site::token::random_token;
 use crate::ui::{IDEMPOTENCY_KEY, Icon, Page, ProposalCard, Timeline};
 
 #[derive(Template)]
@@ -146,7 +146,7 @@ impl Screen<'_> {
             );
         }
         let terms = self.form.read(req, &self.denom).ok_or_else(invalid)?;
-        ventures::start(req.services(), &*req.site, self.group, terms, key).await
+        Ok(ventures::start(req.services(), &*req.site, self.group, terms, key).await?)
     }
 
     fn can_add_partner(&self) -> bool {

@@ -6,6 +6,7 @@ use cosmwasm_std::Uint128;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{NewOversight, OversightSide, PlanStage};
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::secret::random_token;
 use folkmoot_services::ventures::{self, Issued, PlanKind, REVIEW_DAYS};
 use folkmoot_words::say;
 
@@ -14,7 +15,6 @@ use super::new::{choose_group, deliver};
 use super::terms_form::{Input, typed};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::site::token::random_token;
 use crate::ui::{IDEMPOTENCY_KEY, Page, Timeline};
 
 #[derive(Template)]

@@ -371,6 +371,6 @@ async fn a_token_does_not_return_after_a_freeze_or_with_its_key_or_its_member() 
     club.decides(vec![Action::AdmitSeat { seat: gil }]).await;
     assert!(works(&script("Gil's phone").await).await);
     assert!(!works(&laptop).await && !works(&phone).await);
-    club.relay.pages().unwrap().prune_sessions().await;
+    club.relay.site().unwrap().clean_up().await;
     assert!(works(&unaffected).await);
 }

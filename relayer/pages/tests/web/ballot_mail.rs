@@ -9,7 +9,7 @@ use super::{Browser, Club, between};
 /// Runs a round of mail, and returns the number of visits since the site started.
 async fn visits(club: &Club) -> u64 {
     club.mail().await;
-    club.relay.pages().unwrap().mail_visits()
+    club.relay.site().unwrap().mailer.visits()
 }
 
 /// Returns a co-op in which all four members get mail.

@@ -1,8 +1,8 @@
 //! The officers whom a founder names: the invitation, their confirmation, and the people who haven't joined.
 
 use folkmoot_group::msg::{QueryMsg, RoleView};
-use folkmoot_pages::ANYBODY;
 use folkmoot_rules::Seconds;
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 use test_support::effort::cases;
 

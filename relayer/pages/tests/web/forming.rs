@@ -1,5 +1,7 @@
 //! Forming a joint venture: the terms, and each group's one decision.
 
+use folkmoot_services::founding::links::ANYBODY;
+
 use super::venture::{Planned, TERMS, Venture, at};
 use super::{Browser, DAY};
 
@@ -278,7 +280,7 @@ async fn an_existing_federation_allows_longer_votes_to_admit_a_venture() {
 
 #[tokio::test]
 async fn private_groups_without_books_form_a_public_venture() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (mill, mut millers) = site
         .found(
             "/found/group",
@@ -319,7 +321,7 @@ async fn private_groups_without_books_form_a_public_venture() {
 
 #[tokio::test]
 async fn a_club_without_money_is_told_to_record_it_and_needs_no_second_vote() {
-    let mut site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let mut site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (address, mut hikers) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
     site.hikers = address;
     let name = [("name", "Swimmers")];

@@ -131,7 +131,7 @@ async fn a_founder_gets_mail_and_can_erase_the_address() {
         .await;
     club.while_polling(ada.sign()).await;
     club.settles().await;
-    club.relay.pages().unwrap().send_mail().await;
+    club.relay.site().unwrap().send_mail().await;
     let mail = club.mailbox.new_mail().concat();
     assert!(
         mail.contains("ada@example.org") && mail.contains("Sing in May"),

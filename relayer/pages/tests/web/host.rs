@@ -100,7 +100,7 @@ async fn a_restore_brings_back_no_host() {
     let club = Club::on_files().await;
     become_host(&club, "Hal").await;
     let file = club.config.database.with_extension("pages.sqlite");
-    let recorded = folkmoot_pages::record_restore(&file, 1..2, true);
+    let recorded = folkmoot_runtime::record_restore(&file, 1..2, true);
     recorded.await.unwrap();
     let mut former = Browser::of(&club.relay, "Hal").await;
     former.sign_in("/notifications").await;

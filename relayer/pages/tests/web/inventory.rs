@@ -144,7 +144,12 @@ fn token_kinds(folder: &Path, kinds: &mut BTreeSet<String>) {
 #[tokio::test]
 async fn every_kind_of_text_post_and_token_is_classified() {
     let folder = tempfile::tempdir().unwrap();
-    let mut db = migrated(folder.path(), "pages", &folkmoot_pages::schema()).await;
+    let mut db = migrated(
+        folder.path(),
+        "pages",
+        &folkmoot_services::database::schema(),
+    )
+    .await;
     let texts = classified(
         inventory::TEXT_KINDS,
         |kind| kind.as_str().to_owned(),

@@ -121,7 +121,7 @@ async fn a_list_is_editable_by_its_author_and_expires_unless_signed() {
     assert!(coop.club.stores("hal@example.org").await);
     coop.wait(9 * DAY).await;
     coop.club.waits(Duration::from_secs(2 * DAY)).await;
-    coop.club.relay.pages().unwrap().prune_sessions().await;
+    coop.club.relay.site().unwrap().clean_up().await;
     for (text, is_kept) in [
         ("Hal Typo", false),
         ("hal@example.org", false),

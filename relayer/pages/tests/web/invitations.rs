@@ -131,7 +131,7 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
         .world
         .clock
         .advance(std::time::Duration::from_secs(2 * DAY));
-    coop.club.relay.pages().unwrap().prune_sessions().await;
+    coop.club.relay.site().unwrap().clean_up().await;
     let stored = [
         "Di Park",
         "di@example.org",

@@ -1,5 +1,6 @@
 //! Joint books with a treasurer in office, in a federation, and in a joint group that began without any.
 
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::joint_steps::{
@@ -129,7 +130,7 @@ async fn a_ventures_account_holder_also_holds_its_federations_money() {
 
 #[tokio::test]
 pub(crate) async fn an_existing_joint_group_starts_books_by_a_decision() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (mill, mut millers) = site
         .found(
             "/found/group",

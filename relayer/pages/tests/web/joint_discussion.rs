@@ -2,6 +2,7 @@
 
 use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::SeatId;
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::partners::BARBECUE;
@@ -259,7 +260,7 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
 
 #[tokio::test]
 async fn a_large_partners_members_are_named_as_signers_by_typing() {
-    let mut site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let mut site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let people = ["Hana", "Hugo", "Hedy"];
     let row = |name: &str, standing| format!("{name};{};{standing}", key_of(name));
     let voters = people.map(|name| row(name, "core"));

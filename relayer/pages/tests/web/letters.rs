@@ -440,12 +440,7 @@ async fn the_news_of_the_first_officers_can_be_stopped() {
         .shows(200, "have stopped");
     let forget = "DELETE FROM mailed; UPDATE books_settings SET value = replace(value, 'first-officers/', '')";
     super::idle_mail::execute(&coop.club, forget).await;
-    coop.club
-        .relay
-        .pages()
-        .unwrap()
-        .leave_mail_to_leader()
-        .await;
+    coop.club.relay.site().unwrap().leave_mail_to_leader().await;
     let again = coop.club.mail().await.concat();
     assert!(
         again.contains("To: ed@") && !again.contains("To: di@"),

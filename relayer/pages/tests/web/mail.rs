@@ -198,7 +198,7 @@ async fn only_a_reply_that_names_the_recipient_drops_a_mail() {
 #[test]
 fn trying_the_settings_finds_a_sender_that_is_refused_late() {
     let mailbox = harness::browser::Mailbox::open();
-    let mail = folkmoot_pages::Mail::new(&mailbox.url, "club@example.org").unwrap();
+    let mail = folkmoot_mail::Mail::new(&mailbox.url, "club@example.org").unwrap();
     let words = folkmoot_words::Words::default();
     for (reply, works) in [
         ("550 Sender verify failed", false),
@@ -268,7 +268,7 @@ async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothin
     let before = data_version(&mut db).await;
     club.world.advance(60).await;
     assert_eq!(club.mail().await, [""; 0]);
-    club.relay.pages().unwrap().prune_sessions().await;
+    club.relay.site().unwrap().clean_up().await;
     assert_eq!(data_version(&mut db).await, before);
 }
 

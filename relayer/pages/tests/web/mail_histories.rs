@@ -183,10 +183,10 @@ impl History {
 
     /// Returns each mail's recipient, subject and text.
     async fn mail(&mut self) -> Vec<String> {
-        let pages = self.site.club.relay.pages().unwrap();
-        let earlier_visits = pages.mail_visits();
+        let pages = self.site.club.relay.site().unwrap();
+        let earlier_visits = pages.mailer.visits();
         let mails = self.site.club.mail().await;
-        self.visits += pages.mail_visits() - earlier_visits;
+        self.visits += pages.mailer.visits() - earlier_visits;
         let mut all = Vec::new();
         for mail in mails {
             let to = between(&mail, "To: ", "\n");
@@ -380,7 +380,7 @@ async fn skipping_subscribers_changes_no_mail() {
             full.site
                 .club
                 .relay
-                .pages()
+                .site()
                 .unwrap()
                 .leave_mail_to_leader()
                 .await;

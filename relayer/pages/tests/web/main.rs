@@ -181,7 +181,7 @@ use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Allowance, CharterSpec, Filling, Role};
 use folkmoot_group::msg::{ContentView, QueryMsg, SeatSpec};
 use folkmoot_group::wallet::{Holder, Wallet};
-use folkmoot_pages::Mail;
+use folkmoot_mail::Mail;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use harness::browser::{Browser, Mailbox, between};
 use harness::builders::{charter, ethereum, member, signer, spend};
@@ -406,7 +406,7 @@ impl Club {
 
     async fn mail(&self) -> Vec<String> {
         self.settles().await;
-        self.relay.pages().unwrap().send_mail().await;
+        self.relay.site().unwrap().send_mail().await;
         self.mailbox.new_mail()
     }
 }

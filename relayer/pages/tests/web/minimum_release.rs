@@ -30,7 +30,7 @@ impl Venture {
 
     /// Returns the pages that follow a cursor, for a partner that announces `release` and stores every page.
     async fn pages_for(&self, release: Option<&str>, after: Option<&str>) -> Vec<AttachmentPage> {
-        let attachments = self.club.relay.pages().unwrap().attachments();
+        let attachments = self.club.relay.site().unwrap().attachments();
         let link = self.link_with(release);
         let mut cursor = after.map(str::to_owned);
         let mut pages = Vec::new();
@@ -196,7 +196,7 @@ async fn evidence_about_joint_payments_is_not_reported_as_unreadable() {
     ]);
     let page = json!({ "after": null, "cursor": "|next", "items": items });
     country.accept_json(&page.to_string()).await;
-    let attachments = country.club.relay.pages().unwrap().attachments();
+    let attachments = country.club.relay.site().unwrap().attachments();
     let backlog = attachments.backlog(&country.link()).await.unwrap();
     assert_eq!(backlog.unreadable, 1);
 }

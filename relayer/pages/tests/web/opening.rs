@@ -453,7 +453,7 @@ async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
     );
 
     site.wait(200 * DAY).await;
-    site.club.relay.pages().unwrap().prune_sessions().await;
+    site.club.relay.site().unwrap().clean_up().await;
     let accounts = get(&members[1], &group, "books/accounts").await;
     let wes = &accounts["items"][3];
     assert!(

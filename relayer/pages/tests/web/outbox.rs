@@ -7,7 +7,7 @@ use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_pages::Mail;
+use folkmoot_mail::Mail;
 use harness::browser::{Browser, between};
 use harness::mailbox::END_OF_MESSAGE;
 

@@ -1,5 +1,6 @@
 //! Two private groups start oversight with one link and one decision each, and then review payments together.
 
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::joint_updates::is_told;
@@ -121,7 +122,7 @@ impl Venture {
 
 #[tokio::test]
 async fn a_public_team_publishes_no_private_funder_and_the_host_is_warned_of_reviews() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let public = [("name", "Hikers"), ("privacy", "public")];
     let people = ["Hana", "Hugo", "Hedy"];
     let (hikers, mut team) = site.found("/found/group", &public, people).await;

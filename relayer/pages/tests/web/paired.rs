@@ -32,7 +32,7 @@ impl Parts for (TwoSites, Members) {
 impl Venture {
     /// Returns the address that this site gives to others.
     pub(super) fn url(&self) -> String {
-        self.club.relay.pages().unwrap().url().to_owned()
+        self.club.relay.site().unwrap().url().to_owned()
     }
 }
 

@@ -429,7 +429,7 @@ async fn no_changed_attachment_breaks_a_page() {
     let TwoSites { town, country } = &sites;
     let honest = town.shared_page().await;
     country.set_connected(false).await;
-    let attachments = country.club.relay.pages().unwrap().attachments();
+    let attachments = country.club.relay.site().unwrap().attachments();
     let pages = [
         at(&country.venture, "proposals/1"),
         at(&country.venture, "treasury"),

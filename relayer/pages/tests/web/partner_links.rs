@@ -1,5 +1,6 @@
 //! The links that invite a group to a joint venture, and the checks on its terms.
 
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::venture::{Planned, TERMS, Venture};
@@ -134,7 +135,7 @@ async fn a_link_founds_a_club_only_where_the_host_allows_it() {
 
 #[tokio::test]
 async fn bad_terms_are_explained_and_nothing_typed_is_lost() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (hikers, [mut hana, ..]) = site
         .found("/found/group", &[("name", "Hikers")], HIKERS)
         .await;

@@ -1,5 +1,7 @@
 //! Steps that the tests of partners working together share.
 
+use folkmoot_services::founding::links::ANYBODY;
+
 use super::Browser;
 use super::venture::{Venture, at};
 
@@ -8,7 +10,7 @@ pub(super) const BARBECUE: [(&str, &str); 2] = [("title", "A barbecue"), ("text"
 impl Venture {
     /// Forms the venture without shares. The Swimmers give one other answer when they found their club.
     pub(super) async fn with_swimmers(answer: (&str, &str)) -> (Self, [Browser; 3], [Browser; 3]) {
-        let mut site = Self::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+        let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
         let (address, mut hikers) = site
             .found(
                 "/found/group",

@@ -17,7 +17,7 @@ async fn second_process(club: &Club) -> Relay {
         ..club.config.clone()
     };
     // Both need the same `public_url`, because a sign-in challenge names it.
-    config.peers.own = club.relay.pages().unwrap().url().to_owned();
+    config.peers.own = club.relay.site().unwrap().url().to_owned();
     let second = club
         .world
         .relay_from(&config, &[("club", &club.group)])

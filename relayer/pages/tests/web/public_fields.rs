@@ -130,7 +130,7 @@ async fn order(
 async fn a_typed_text_reaches_the_chain_only_if_its_field_is_marked_as_public() {
     let (coop, [mut ada, ..]) = Coop::with_members("members").await;
     let source = coop.club.config.pages_database().unwrap();
-    let db = Database::open(source, &folkmoot_pages::schema())
+    let db = Database::open(source, &folkmoot_services::database::schema())
         .await
         .unwrap();
     let mut published = Vec::new();

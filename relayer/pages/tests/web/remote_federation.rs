@@ -127,7 +127,7 @@ async fn assert_third_sites_release_counts(
     let (status, answer) = rower.api_post(&edits_route, &handover).await;
     assert!(status < 300, "{answer}");
 
-    let attachments = town.club.relay.pages().unwrap().attachments();
+    let attachments = town.club.relay.site().unwrap().attachments();
     let link = town.links().status(&lake.link().partner().proxy).unwrap();
     let page = attachments.outgoing(&link, None).await.unwrap().unwrap();
     let json = serde_json::to_string(&page).unwrap();

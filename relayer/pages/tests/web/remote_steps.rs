@@ -64,7 +64,7 @@ impl Venture {
 
     /// Returns everything that the site shares on its link, which must fit in one page.
     pub(super) async fn shared_page(&self) -> AttachmentPage {
-        let attachments = self.club.relay.pages().unwrap().attachments();
+        let attachments = self.club.relay.site().unwrap().attachments();
         let page = attachments.outgoing(&self.link(), None).await;
         page.unwrap().unwrap()
     }
@@ -75,7 +75,7 @@ impl Venture {
 
     /// Stores a page as if the link's partner had sent it.
     pub(super) async fn accept_json(&self, page: &str) {
-        let attachments = self.club.relay.pages().unwrap().attachments();
+        let attachments = self.club.relay.site().unwrap().attachments();
         let page = serde_json::from_str(page).unwrap();
         attachments.accept(&self.link(), page).await.unwrap();
     }

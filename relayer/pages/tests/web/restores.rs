@@ -25,7 +25,7 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
 
     club.relay.stop().await.unwrap();
     let database = club.config.database.with_extension("pages.sqlite");
-    let recorded = folkmoot_pages::record_restore(&database, GENESIS - DAY..GENESIS, true);
+    let recorded = folkmoot_runtime::record_restore(&database, GENESIS - DAY..GENESIS, true);
     assert_eq!(recorded.await.unwrap(), 1);
     club.relay = club
         .world

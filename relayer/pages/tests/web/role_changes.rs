@@ -4,6 +4,7 @@ use cosmwasm_std::Coin;
 use folkmoot_api::charter::{Allowance, Role};
 use folkmoot_api::msg::CharterView;
 use folkmoot_rules::Seconds;
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use crate::every_proposal::form::fill_in;
@@ -26,7 +27,7 @@ fn borrowed(values: &[(String, String)]) -> Vec<(&str, &str)> {
 
 #[tokio::test]
 async fn a_roles_form_is_filled_in_and_changes_only_the_edited_field() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     // This preset's roles have no apprentices, unlike a role that the form creates.
     let answers = [("name", "Shop"), ("preset", "consumer-cooperative")];
     let (shop, mut members) = site

@@ -1,5 +1,6 @@
 //! The editor for the table of rules in an existing group, and its REST routes.
 
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::{Value, json};
 
 use super::every_proposal::form::fill_in;
@@ -205,7 +206,7 @@ async fn many_edits_become_one_proposal_that_shows_them_all() {
 
 #[tokio::test]
 async fn a_form_that_is_sent_unchanged_changes_nothing_in_any_preset() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     for preset in [
         "consumer-cooperative",
         "consensus-community",
@@ -229,7 +230,7 @@ async fn a_form_that_is_sent_unchanged_changes_nothing_in_any_preset() {
 
 #[tokio::test]
 async fn a_plain_group_adopts_a_board_and_elections_at_once() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (group, mut members) = site
         .found_plain_group("Circle", "consensus-community", ["Tia", "Tom", "Ty"])
         .await;

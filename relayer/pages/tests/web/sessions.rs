@@ -66,7 +66,7 @@ async fn a_sign_in_survives_a_restart_and_ends_after_thirty_days_without_use() {
     club.world.clock.advance(Duration::from_secs(1));
     assert!(!is_signed_in(&club, &unused).await);
     assert!(is_signed_in(&club, &used).await);
-    club.relay.pages().unwrap().prune_sessions().await;
+    club.relay.site().unwrap().clean_up().await;
     assert_eq!(stored(&club).await.len(), 1, "the expired row is deleted");
     club.world.clock.advance(Duration::from_secs(30 * DAY - 1));
     assert!(!is_signed_in(&club, &used).await);
@@ -202,7 +202,7 @@ async fn a_restore_ends_all_sign_ins() {
     let cookies = sign_in(&club).await.cookies;
     let file = club.config.database.with_extension("pages.sqlite");
     let restore = async {
-        let recorded = folkmoot_pages::record_restore(&file, GENESIS - 1..GENESIS, true);
+        let recorded = folkmoot_runtime::record_restore(&file, GENESIS - 1..GENESIS, true);
         recorded.await.unwrap();
     };
     let club = restart(club, restore).await;
@@ -290,7 +290,7 @@ async fn dropping_a_wallet_ends_its_sessions_but_leaving_does_not() {
         ..signer("Gil")
     };
     club.decides(vec![Action::AdmitSeat { seat }]).await;
-    club.relay.pages().unwrap().prune_sessions().await;
+    club.relay.site().unwrap().clean_up().await;
     let (laptop, phone) = (session_of(&club, "Gil").await, wallets[1].key());
 
     let orders: [(_, _, &[_]); 2] = [

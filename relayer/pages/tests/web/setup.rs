@@ -8,7 +8,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use folkmoot_daemon::config::{Config, Secret, Site};
-use folkmoot_pages::Mail;
+use folkmoot_mail::Mail;
 use futures::future::LocalBoxFuture;
 use harness::port::ReservedPort;
 use harness::world::SavedWorld;
@@ -126,7 +126,7 @@ async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
     let mut ports = Vec::new();
     for part in parts {
         let club = part.club;
-        let url = club.relay.pages().unwrap().url().to_owned();
+        let url = club.relay.site().unwrap().url().to_owned();
         ports.push(part.port);
         club.relay.stop().await.unwrap();
         saved.push(SavedPart {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use folkmoot_daemon::config::Limits;
-use folkmoot_pages::ANYBODY;
+use folkmoot_services::founding::links::ANYBODY;
 use futures::future::join_all;
 
 use super::venture::Venture;

@@ -64,7 +64,7 @@ async fn export_and_erase(swimmers: &mut [Browser; 3], owner: &mut Browser, book
 
 impl Venture {
     pub(super) fn hub(&self) -> Option<&Hub> {
-        let commons = self.club.relay.pages().unwrap().on_demand().unwrap();
+        let commons = &self.club.relay.site().unwrap().on_demand;
         commons.get().map(AsRef::as_ref)
     }
 

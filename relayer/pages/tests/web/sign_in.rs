@@ -94,7 +94,7 @@ async fn a_members_passkey_signs_in_with_one_signature_of_this_challenge_at_this
         ..signer("Pat")
     };
     club.decides(vec![Action::AdmitSeat { seat }]).await;
-    let (mut pat, origin) = (visitor(&club).await, club.relay.pages().unwrap().url());
+    let (mut pat, origin) = (visitor(&club).await, club.relay.site().unwrap().url());
 
     let first = Challenge::request(&mut pat, "").await;
     let elsewhere = passkey.sign(&first.text, "https://other.example");
@@ -114,7 +114,7 @@ async fn a_members_passkey_signs_in_with_one_signature_of_this_challenge_at_this
 #[tokio::test]
 async fn a_newcomers_passkey_signs_in_when_it_is_created_and_later_with_two_signatures() {
     let (club, passkey) = (Club::open().await, Passkey::of("Noor"));
-    let (mut laptop, origin) = (visitor(&club).await, club.relay.pages().unwrap().url());
+    let (mut laptop, origin) = (visitor(&club).await, club.relay.site().unwrap().url());
     let created = Challenge::request(&mut laptop, &passkey.key()).await;
     let signature = passkey.sign(&created.text, origin);
     assert_signed_in(
@@ -141,7 +141,7 @@ async fn a_newcomers_passkey_signs_in_when_it_is_created_and_later_with_two_sign
 #[tokio::test]
 async fn a_signing_request_signs_a_passkey_in_only_at_this_origin() {
     let (club, passkey) = (Club::open().await, Passkey::of("Pat"));
-    let (mut pat, origin) = (visitor(&club).await, club.relay.pages().unwrap().url());
+    let (mut pat, origin) = (visitor(&club).await, club.relay.site().unwrap().url());
     pat.cookies
         .insert("folkmoot-wallet".to_owned(), passkey.key());
     pat.open("/my-words").await.send("sign-in", &[]).await;

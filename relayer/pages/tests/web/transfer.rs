@@ -3,6 +3,7 @@
 use folkmoot_database::Source;
 use folkmoot_rules::SeatId;
 use folkmoot_services::database::{Database, schema};
+use folkmoot_services::founding::links::ANYBODY;
 use folkmoot_services::hosting;
 use folkmoot_services::personal_data::inventory::WEB_APP;
 use folkmoot_services::register::members::set_mail_stopped;
@@ -347,7 +348,7 @@ async fn a_refused_upload_leaves_no_files_and_fits_once_the_host_raises_the_quot
 #[tokio::test]
 async fn an_import_needs_the_new_hosts_permission() {
     let (mut coop, _) = Coop::with_members("members").await;
-    let (_relay, mut eve) = new_host(&coop, folkmoot_pages::ANYBODY).await;
+    let (_relay, mut eve) = new_host(&coop, ANYBODY).await;
     let download = coop.at("move?download=archive");
     upload(&mut eve, &IMPORT, &coop.eve.open(&download).await.html)
         .await

@@ -6,8 +6,8 @@ use folkmoot_chain::Node;
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::{Environment, Relay, Signers, start};
 use folkmoot_founding::is_group;
-use folkmoot_pages::ANYBODY;
 use folkmoot_protocol::links::Links;
+use folkmoot_services::founding::links::ANYBODY;
 use harness::builders::account;
 use harness::world::GENESIS;
 
@@ -140,7 +140,7 @@ pub(super) async fn start_relay(world: &World, config: &Config, club: &str) -> R
         let relayer = account(&format!("{}'s relayer", view.name));
         signers = signers.with_group(club, Arc::new(relayer));
     }
-    // The site would find its groups itself, but in a task that `Relay::settle` doesn't wait for.
+    // The site would find its groups itself, but in a task that `Relayer::settle` doesn't wait for.
     let created = world
         .client
         .contracts_by_creator(&world.address(&name))

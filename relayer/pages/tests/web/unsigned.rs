@@ -102,7 +102,7 @@ async fn nobody_else_reads_what_was_never_signed_and_it_expires() {
         coop.wait(days * DAY).await;
         // Signing requests have copies, and expire by the server's clock.
         coop.club.waits(Duration::from_secs(days * DAY)).await;
-        coop.club.relay.pages().unwrap().prune_sessions().await;
+        coop.club.relay.site().unwrap().clean_up().await;
         for text in ABANDONED.iter().chain(&["hal@example.org"]) {
             assert_eq!(coop.club.stores(text).await, is_kept, "{text}");
         }

@@ -3,8 +3,9 @@
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_group::msg::{GroupView, QueryMsg, SeatSpec, Standing};
 use folkmoot_group::wallet::Holder;
-use folkmoot_pages::{ANYBODY, Mail};
+use folkmoot_mail::Mail;
 use folkmoot_presets::{Preset, Setting};
+use folkmoot_services::founding::links::ANYBODY;
 use folkmoot_services::rules::JointRule;
 use folkmoot_services::secret::random_token;
 use harness::club::{HIKERS, NewClub, SWIMMERS};

@@ -233,7 +233,7 @@ async fn evidence_of_a_later_release_is_kept_and_reported() {
     let (sites, _) = Box::pin(TwoSites::with_venture()).await;
     let town = &sites.town;
     town.set_connected(false).await;
-    let pages = town.club.relay.pages().unwrap();
+    let pages = town.club.relay.site().unwrap();
     let attachments = pages.attachments();
     let items = ["audit", "vote_record"].map(|kind| Attachment {
         kind: kind.to_owned(),

@@ -6,7 +6,7 @@ use std::path::Path;
 use folkmoot_daemon::config::Site;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::{ExecuteMsg, GroupView, ProposalId, QueryMsg};
-use folkmoot_pages::Mail;
+use folkmoot_mail::Mail;
 use folkmoot_rules::Choice;
 use harness::browser::Browser;
 use harness::club::NewClub;
@@ -127,7 +127,7 @@ impl Club {
 
     /// The relayer's clock stands still, so it starts no round by itself.
     pub async fn send_mail(&self) {
-        let pages = self.relay.pages().expect("the relayer serves the web app");
+        let pages = self.relay.site().expect("the relayer serves the web app");
         pages.send_mail().await;
     }
 

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::Keystore;
 use folkmoot_daemon::config::{Config, Home};
-use folkmoot_daemon::relay::{self, Relay, Signers};
+use folkmoot_daemon::relay::{self, Relay};
 use folkmoot_localnet::Handle;
 use futures::future::BoxFuture;
 use serde_json::json;
@@ -141,7 +141,7 @@ impl Installation {
         config.listen.set_port(0);
         config.admin_listen.set_port(0);
         let keystore = Keystore::open(&config.keystore, passphrase.into()).unwrap();
-        let signers = Signers::of_keystore(&config, &keystore).unwrap();
+        let signers = config.signers(&keystore).unwrap();
         let clock = Arc::new(RecordedClock::at(start));
         let relay = relay::start(&config, signers, relay::Environment::new(clock))
             .await

@@ -12,8 +12,8 @@ use folkmoot_words::{Words, say};
 
 use crate::site::Site;
 
-pub(crate) const CHECK: &str = "offsite";
-pub(crate) const RESTORE_CODE_PATH: &str = "/host/restore-code";
+/// The name of the check.
+pub const CHECK: &str = "offsite";
 /// How often a site without changes reads its data to look for one.
 const FINGERPRINT_LIFETIME: Seconds = Seconds::minutes(10);
 
@@ -30,8 +30,8 @@ struct LastFingerprint(Mutex<Option<Fingerprint>>);
 
 impl Site {
     /// Updates the check. If the database can't be read, the last result stays.
-    pub(crate) async fn check_offsite(&self) {
-        if let Some(backups) = self.backups.get()
+    pub async fn check_offsite(&self) {
+        if let Some(backups) = &self.backups
             && let Ok(check) = self.examine_offsite(backups.as_ref()).await
         {
             self.checks.set(check);

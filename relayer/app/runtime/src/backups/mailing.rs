@@ -38,7 +38,7 @@ impl Site {
     }
 
     pub(super) async fn mail_copy_if_due(&self) -> Result<(), Error> {
-        let Some(backups) = self.backups.get().filter(|_| self.has_groups()) else {
+        let Some(backups) = self.backups.as_ref().filter(|_| self.has_groups()) else {
             return Ok(());
         };
         let now = self.outbox.now();

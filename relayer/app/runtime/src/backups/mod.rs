@@ -1,9 +1,10 @@
-//! Decides when a server makes backups and off-site copies, and reports on them. The program that runs the web app makes
-//! the files.
+//! Decides when a site makes backups and off-site copies, and reports on them. The program that runs the site makes the
+//! files.
 
-pub(crate) mod download;
+mod download;
 mod health;
 mod mailing;
 mod schedule;
 
-pub(crate) use health::{CHECK, RESTORE_CODE_PATH};
+pub use health::CHECK;
+pub(crate) use schedule::keep;

@@ -3,18 +3,17 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
+use chrono::{DateTime, Utc};
 use folkmoot_commons::{Aggregate, Caller, Motion, Payment, Uuid};
 use folkmoot_hub::{Filter, Hub, SettledCost};
 use folkmoot_journal::Group;
 use folkmoot_rules::{ProposalId, Status};
+use folkmoot_services::paths;
 use folkmoot_services::shared_costs::{Approval, Purpose, SharedCosts, UnapprovedCost};
 use folkmoot_words::{Words, say};
 use futures::future::BoxFuture;
 
-use super::context::path;
-use super::display::unix;
-use super::payments::with_proofs;
-use crate::request::RequestContext;
+use crate::visit::Visit;
 
 /// The aggregate of each paid cost, by the cost's hash. A payment within the limit names only that hash.
 #[derive(Default)]
@@ -34,8 +33,8 @@ struct Charge<'a> {
 }
 
 /// Returns the visitor as a member of one of these groups.
-fn reader(req: &RequestContext, hub: &Hub, groups: &[&str]) -> Option<Caller> {
-    let visitor = req.services().caller;
+fn reader(visit: &Visit, hub: &Hub, groups: &[&str]) -> Option<Caller> {
+    let visitor = visit.caller();
     let wallet = visitor.wallet()?;
     let mut covered = groups.iter().filter(|group| visitor.covers(group));
     covered.find_map(|group| {
@@ -51,8 +50,12 @@ fn purpose(words: &Words, about: &Aggregate) -> Purpose {
             Some(start) => format!("{}, {}", head.title, words.full_date(start)),
             None => head.title.clone(),
         },
-        path: Some(path(head.id)),
+        path: Some(paths::commons(head.id)),
     }
+}
+
+fn unix(at: DateTime<Utc>) -> u64 {
+    at.timestamp().cast_unsigned()
 }
 
 fn start_of(about: &Aggregate) -> Option<u64> {
@@ -64,8 +67,8 @@ fn with_payments(hub: &Hub, caller: &Caller) -> Vec<Aggregate> {
     all.unwrap_or_default()
 }
 
-fn paid_within_limit(req: &RequestContext, hub: &Hub, caller: &Caller, hash: &str) -> Option<Uuid> {
-    let PaidCosts(known) = req.site.caches.get::<PaidCosts>();
+fn paid_within_limit(visit: &Visit, hub: &Hub, caller: &Caller, hash: &str) -> Option<Uuid> {
+    let PaidCosts(known) = visit.site.caches.get::<PaidCosts>();
     let lock = || known.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(id) = lock().get(hash) {
         return Some(*id);
@@ -80,7 +83,7 @@ fn paid_within_limit(req: &RequestContext, hub: &Hub, caller: &Caller, hash: &st
     let paid = with_payments(hub, caller);
     let mut known = lock();
     for about in &paid {
-        for (_, proof) in with_proofs(&about.head) {
+        for (_, proof) in about.head.paid_with_proofs() {
             known.insert(proof.sha256.clone(), about.head.id);
         }
     }
@@ -100,7 +103,10 @@ fn paid_by_vote(hub: &Hub, caller: &Caller, payer: &Group, id: ProposalId) -> Ve
         .collect();
     found.retain(|about| {
         let motion = about.head.motion.as_deref();
-        with_proofs(&about.head).any(|(paid, proof)| paid.from == own && proof.proposal == id.0)
+        about
+            .head
+            .paid_with_proofs()
+            .any(|(paid, proof)| paid.from == own && proof.proposal == id.0)
             || motion.is_some_and(|motion| hub.fulfils(motion, own, content))
     });
     found
@@ -129,7 +135,7 @@ impl<'a> Charge<'a> {
 
     fn paid(about: &'a Aggregate) -> Vec<Self> {
         let start = start_of(about);
-        let charges = with_proofs(&about.head).map(|(payment, proof)| Self {
+        let charges = about.head.paid_with_proofs().map(|(payment, proof)| Self {
             about,
             payment: *payment,
             hash: &proof.sha256,
@@ -156,9 +162,9 @@ impl<'a> Charge<'a> {
     }
 
     /// Whether the cost may have arisen before a Unix time, and its payer hadn't approved it by then.
-    fn may_be_open(&self, req: &RequestContext, until: u64) -> bool {
-        let payer = req.group_of_cooperative(self.payment.from);
-        let payer = payer.and_then(|address| req.chain.group(&address));
+    fn may_be_open(&self, hub: &Hub, visit: &Visit, until: u64) -> bool {
+        let payer = hub.read(|state| state.group_of(self.payment.from).map(str::to_owned));
+        let payer = payer.and_then(|address| visit.chain.group(&address));
         self.since < until && payer.is_some_and(|payer| !self.was_approved_before(payer, until))
     }
 
@@ -173,7 +179,7 @@ impl<'a> Charge<'a> {
     }
 }
 
-impl SharedCosts for RequestContext {
+impl SharedCosts for Visit {
     fn paid_for(
         &self,
         words: &Words,
@@ -198,7 +204,7 @@ impl SharedCosts for RequestContext {
         let (title, count) = (first.title, others.len());
         Some(Purpose {
             title: say!(words, "share-cost-and-more", title = title, count = count),
-            path: Some(path("costs")),
+            path: Some(paths::commons("costs")),
         })
     }
 
@@ -213,21 +219,21 @@ impl SharedCosts for RequestContext {
 }
 
 async fn unapproved(
-    req: &RequestContext,
+    visit: &Visit,
     words: &Words,
     group: &Group,
     until: u64,
 ) -> Vec<UnapprovedCost> {
-    let Some(hub) = req.site.commons() else {
+    let Some(hub) = visit.site.commons() else {
         return Vec::new();
     };
     let Some(own) = hub.cooperative_of(group.address()) else {
         return Vec::new();
     };
-    let caller = reader(req, hub, &[group.address()]);
+    let caller = reader(visit, hub, &[group.address()]);
     let owing = with_debts(hub, own);
     let paid = match &caller {
-        Some(caller) if until <= req.now() => with_payments(hub, caller),
+        Some(caller) if until <= visit.now() => with_payments(hub, caller),
         _ => Vec::new(),
     };
     let mut charges = Vec::new();
@@ -240,7 +246,7 @@ async fn unapproved(
     let mut found = Vec::new();
     for charge in &charges {
         let Payment { from, to, amount } = charge.payment;
-        let may_be_open = (from == own || to == own) && charge.may_be_open(req, until);
+        let may_be_open = (from == own || to == own) && charge.may_be_open(hub, visit, until);
         if may_be_open && charge.arose_at(hub, caller.as_ref()).await < until {
             let sign = if from == own { -1 } else { 1 };
             found.push(UnapprovedCost {

@@ -9,7 +9,7 @@ use folkmoot_services::personal_data::{Commons, CommonsProfile, OwnBooking};
 use crate::site::Site;
 
 impl Site {
-    pub(crate) fn commons_profiles(&self) -> Option<&dyn Commons> {
+    pub fn commons_profiles(&self) -> Option<&dyn Commons> {
         self.commons()?;
         Some(self)
     }

@@ -1,4 +1,4 @@
-//! Deploys and recognises the standard ballot box for the web app.
+//! Deploys and recognises the standard ballot box.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -10,11 +10,14 @@ use folkmoot_founding::{FoundingError, StandardBox};
 use folkmoot_protocol::intake::Problem;
 use tokio::sync::Mutex;
 
+use super::BUDGET;
+
 static STANDARD: LazyLock<StandardBox<'static>> =
     LazyLock::new(|| StandardBox::new(include_bytes!("../../files/folkmoot_ballot_box.wasm")));
 
-#[derive(Default)]
-pub(super) struct BallotBoxes {
+pub struct BallotBoxes {
+    client: Client,
+    intake: Intake,
     /// Keeps two requests from both paying for an upload.
     deploying: Mutex<()>,
     /// A standard box can't change, so each address is checked only once.
@@ -24,31 +27,32 @@ pub(super) struct BallotBoxes {
 }
 
 impl BallotBoxes {
+    pub(crate) fn new(client: Client, intake: Intake) -> Self {
+        Self {
+            client,
+            intake,
+            deploying: Mutex::default(),
+            verified: Mutex::default(),
+            earlier: Mutex::default(),
+        }
+    }
+
     /// Like [`Self::ensure_current`], but settles for an earlier release's box if the chain refuses the upload.
-    pub(super) async fn ensure(
-        &self,
-        client: &Client,
-        intake: &Intake,
-        budget: &str,
-    ) -> Result<String, Problem> {
-        match self.ensure_current(client, intake, budget).await {
+    pub async fn ensure(&self) -> Result<String, Problem> {
+        match self.ensure_current().await {
             Ok(address) => Ok(address),
             Err(problem) => STANDARD
-                .find(client)
+                .find(&self.client)
                 .await
                 .map_err(node_error)?
                 .ok_or(problem),
         }
     }
 
-    /// Returns the address of this release's box. Deploying it is charged to the daily budget with this name.
-    pub(super) async fn ensure_current(
-        &self,
-        client: &Client,
-        intake: &Intake,
-        budget: &str,
-    ) -> Result<String, Problem> {
-        let writer = &match intake.sponsor_of(budget) {
+    /// Returns the address of this release's box. It is deployed if the chain lacks it.
+    pub async fn ensure_current(&self) -> Result<String, Problem> {
+        let (client, intake) = (&self.client, &self.intake);
+        let writer = &match intake.sponsor_of(BUDGET) {
             Ok(writer) => writer,
             Err(problem) => {
                 return STANDARD
@@ -60,7 +64,7 @@ impl BallotBoxes {
         };
         let _deploying = self.deploying.lock().await;
         let send = |message| async move {
-            let sent = intake.sponsor(writer, budget, vec![message]).await;
+            let sent = intake.sponsor(writer, BUDGET, vec![message]).await;
             sent.map(drop).map_err(DeployError)
         };
         let address = STANDARD
@@ -69,12 +73,13 @@ impl BallotBoxes {
         address.map_err(|DeployError(problem)| problem)
     }
 
-    pub(super) async fn is_earlier(&self, client: &Client, address: &str) -> Result<bool, Problem> {
+    /// Whether a contract is the standard ballot box of an earlier release.
+    pub async fn is_earlier(&self, address: &str) -> Result<bool, Problem> {
         if let Some(known) = self.earlier.lock().await.get(address) {
             return Ok(*known);
         }
         let is_earlier = STANDARD
-            .is_earlier_at(client, address)
+            .is_earlier_at(&self.client, address)
             .await
             .map_err(node_error)?;
         self.earlier
@@ -84,16 +89,13 @@ impl BallotBoxes {
         Ok(is_earlier)
     }
 
-    pub(super) async fn is_standard(
-        &self,
-        client: &Client,
-        address: &str,
-    ) -> Result<bool, Problem> {
+    /// Whether a contract is the standard ballot box, which nobody can alter.
+    pub async fn is_standard(&self, address: &str) -> Result<bool, Problem> {
         if self.verified.lock().await.contains(address) {
             return Ok(true);
         }
         let is_standard = STANDARD
-            .runs_at(client, address)
+            .runs_at(&self.client, address)
             .await
             .map_err(node_error)?;
         if is_standard {

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_chain::Client;
 use folkmoot_founding::Founding;
 use folkmoot_journal::Model;
@@ -11,19 +10,19 @@ use folkmoot_services::founding::Sponsor;
 use folkmoot_services::founding::links::partners_may_found;
 use folkmoot_services::ventures::Host;
 
-use crate::error::Refusal;
+use crate::error::OperationError;
 use crate::site::Site;
 
 #[async_trait]
 impl Host for Site {
-    type Error = Refusal;
+    type Error = OperationError;
 
     fn origin(&self) -> &str {
         &self.settings.origin
     }
 
     fn relays_for(&self, group: &str) -> bool {
-        self.intake.group_signer(group).is_some()
+        self.group_signer(group).is_some()
     }
 
     fn lets_partners_found(&self) -> bool {
@@ -31,33 +30,22 @@ impl Host for Site {
     }
 
     fn lets_ventures_share(&self) -> bool {
-        self.hub.is_none() && self.on_demand.get().is_some()
+        self.network().is_none()
     }
 
-    fn chain(&self) -> Option<&Client> {
-        self.intake.chain()
+    fn chain(&self) -> &Client {
+        &self.client
     }
 
     fn wake_pairings(&self) {
         self.pairing_news.notify_one();
     }
 
-    async fn sponsor(&self) -> Result<Sponsor, Refusal> {
-        let (account, code) = self.intake.founder().await?;
-        Ok(Sponsor { account, code })
+    async fn sponsor(&self) -> Result<Sponsor, OperationError> {
+        Ok(Self::sponsor(self).await?)
     }
 
-    async fn found_venture(
-        &self,
-        founding: &Founding,
-        books: Option<BooksTerms>,
-        agree_by: u64,
-    ) -> Result<Arc<Model>, Refusal> {
-        match books {
-            Some(terms) => self.intake.found_venture(founding, terms, agree_by).await?,
-            None => self.intake.found(founding).await?,
-        }
-        let address = founding.address().unwrap_or_default();
-        Ok(self.model_with(&address).await)
+    async fn found(&self, founding: &Founding) -> Result<Arc<Model>, OperationError> {
+        Ok(Self::found(self, founding).await?)
     }
 }

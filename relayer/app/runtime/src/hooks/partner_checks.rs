@@ -1,6 +1,6 @@
 //! Adds the attachments that check partners' votes to those that carry a link's content.
 
-use std::sync::{Arc, Weak};
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_journal::Model;
@@ -8,39 +8,25 @@ use folkmoot_protocol::links::{AttachmentPage, Attachments, Backlog, LinkStatus}
 use folkmoot_services::trust::{Env, exchange, findings};
 use folkmoot_services::ventures::ANSWER_KEY;
 
-use crate::site::{Pages, Site};
+use super::Hooks;
+use crate::site::Site;
 
 /// Separates the content's cursor from the checks' cursor.
 const SEPARATOR: char = '|';
 
-struct WithChecks {
-    content: Arc<dyn Attachments>,
-    /// The relayer keeps this value, and the site keeps the relayer.
-    site: Weak<Site>,
-}
-
-impl Pages {
-    /// Wraps the attachments that carry a link's content.
-    pub fn with_checks(&self, content: Arc<dyn Attachments>) -> Arc<dyn Attachments> {
-        let site = Arc::downgrade(&self.0);
-        Arc::new(WithChecks { content, site })
-    }
-}
-
 impl Site {
-    fn checks_env<'a>(&'a self, chain: &'a Model) -> Result<Env<'a>, String> {
-        Ok(Env {
+    fn checks_env<'a>(&'a self, chain: &'a Model) -> Env<'a> {
+        Env {
             db: &self.db,
-            client: self.intake.chain().ok_or("the web app has no node")?,
+            client: &self.client,
             chain,
             registers: &self.registers,
-        })
+        }
     }
 
     /// Updates the host's check of partners' votes. A site without links has none.
     pub(crate) async fn review_partner_votes(&self) {
-        let links = self.intake.links();
-        if links.is_none_or(|links| links.statuses().is_empty()) {
+        if self.links().statuses().is_empty() {
             return;
         }
         let chain = Arc::clone(&self.model.borrow());
@@ -60,7 +46,7 @@ fn join(content: Option<&str>, checks: &str) -> String {
     format!("{}{SEPARATOR}{checks}", content.unwrap_or_default())
 }
 
-impl WithChecks {
+impl Hooks {
     /// The model has the copies of remote groups, as the pages show them.
     fn site(&self) -> Result<(Arc<Site>, Arc<Model>), String> {
         let site = self.site.upgrade().ok_or("the web app has stopped")?;
@@ -70,7 +56,7 @@ impl WithChecks {
 }
 
 #[async_trait]
-impl Attachments for WithChecks {
+impl Attachments for Hooks {
     async fn outgoing(
         &self,
         link: &LinkStatus,
@@ -86,7 +72,7 @@ impl Attachments for WithChecks {
             }));
         }
         let (site, chain) = self.site()?;
-        let next = exchange::outgoing(site.checks_env(&chain)?, link, checks).await;
+        let next = exchange::outgoing(site.checks_env(&chain), link, checks).await;
         let next = next.map_err(|error| error.to_string())?;
         Ok(next.map(|(items, checks)| AttachmentPage {
             after,
@@ -98,7 +84,7 @@ impl Attachments for WithChecks {
     /// Every message needs the cursor, so this is also where a vote without a record is noticed.
     async fn cursor(&self, link: &LinkStatus) -> Result<Option<String>, String> {
         let (site, chain) = self.site()?;
-        let env = site.checks_env(&chain)?;
+        let env = site.checks_env(&chain);
         let noted = exchange::note_votes(env, link).await;
         noted.map_err(|error| error.to_string())?;
         let reread = exchange::reread(env, link).await;
@@ -112,7 +98,7 @@ impl Attachments for WithChecks {
     async fn backlog(&self, link: &LinkStatus) -> Result<Backlog, String> {
         let mut backlog = self.content.backlog(link).await?;
         let (site, chain) = self.site()?;
-        let added = exchange::add_backlog(site.checks_env(&chain)?, link, &mut backlog).await;
+        let added = exchange::add_backlog(site.checks_env(&chain), link, &mut backlog).await;
         added.map_err(|error| error.to_string())?;
         Ok(backlog)
     }
@@ -122,7 +108,7 @@ impl Attachments for WithChecks {
         let (content, checks) = split(Some(&page.cursor));
         if checks != checks_before {
             let (site, chain) = self.site()?;
-            let env = site.checks_env(&chain)?;
+            let env = site.checks_env(&chain);
             let accepted = exchange::accept(env, link, &page.items, checks).await;
             accepted.map_err(|error| error.to_string())?;
             site.review_partner_votes().await;

@@ -6,18 +6,17 @@ use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg};
 use folkmoot_journal::Model;
 use folkmoot_protocol::intake::Problem;
 use folkmoot_services::Error;
-use folkmoot_services::register::{Privacy, Registers, inherit_privacy};
+use folkmoot_services::register::{Privacy, Registers};
 use folkmoot_services::seal::{
     PublicText, require_sealed, texts_for, texts_of_founding, would_publish,
 };
-use folkmoot_words::Words;
 
-use super::{Pages, Site};
-use crate::error::Refusal;
+use crate::error::for_programs;
+use crate::site::Site;
 
-/// Refuses messages that would put a private group's text on the chain. It doesn't keep the web app alive.
+/// Refuses messages that would put a private group's text on the chain. It doesn't keep the site alive.
 #[derive(Clone)]
-pub struct TextCheck(Weak<Site>);
+pub struct TextCheck(pub(super) Weak<Site>);
 
 impl TextCheck {
     /// Checks a message for a group.
@@ -89,7 +88,7 @@ impl TextCheck {
         &self,
         check: impl Fn(&Registers, &Model) -> Result<(), Error>,
     ) -> Result<(), Problem> {
-        let site = self.0.upgrade().ok_or_else(Refusal::try_later)?;
+        let site = self.0.upgrade().ok_or_else(Error::try_later)?;
         // This needs no database. A site counts a group that it doesn't know yet as members-only.
         let chain = Arc::clone(&site.model.borrow());
         site.registers.find_missing(&chain);
@@ -99,7 +98,7 @@ impl TextCheck {
         // The last block may have created a public group.
         site.catch_up().await;
         let chain = site.model_with_levels().await?;
-        check(&site.registers, &chain).map_err(|error| Refusal::from(error).for_programs())
+        check(&site.registers, &chain).map_err(for_programs)
     }
 }
 
@@ -112,30 +111,8 @@ fn known_level(registers: &Registers, chain: &Model, address: &str) -> Privacy {
     }
 }
 
-impl Pages {
-    /// Returns the check for the relayer's intake and the site's chain.
-    pub fn text_check(&self) -> TextCheck {
-        TextCheck(Arc::downgrade(&self.0))
-    }
-}
-
 impl Site {
-    /// Returns the latest model, once the registers know the level of each of its groups.
-    pub(crate) async fn model_with_levels(&self) -> Result<Arc<Model>, Refusal> {
-        let chain = Arc::clone(&self.model.borrow());
-        inherit_privacy(&self.registers, &self.db, &chain).await?;
-        self.registers.refresh(&self.db).await?;
-        self.registers.find_missing(&chain);
-        Ok(chain)
-    }
-}
-
-impl Refusal {
-    /// Gives a program the sentence that a page would show.
-    pub(crate) fn for_programs(self) -> Problem {
-        let sentence = self.sentence(&Words::default());
-        let mut problem = Problem::from(self);
-        problem.title = sentence;
-        problem
+    pub fn text_check(self: &Arc<Self>) -> TextCheck {
+        TextCheck(Arc::downgrade(self))
     }
 }

@@ -1,17 +1,17 @@
 //! The task that keeps each unfinished pairing with another site moving.
 
 use std::collections::HashMap;
-use std::convert::Infallible;
 use std::ops::Range;
+use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_services::ventures::{
     advance_answers, call_site, prepare_pairing, unfinished_pairings,
 };
+use folkmoot_words::Words;
 use tokio::task::JoinSet;
 
-use crate::request::RequestContext;
-use crate::site::Pages;
+use crate::site::Site;
 
 /// How often the task looks for pairings that another process has started. Like all pauses here, it is in seconds.
 const SEARCH_INTERVAL: u64 = 30;
@@ -46,97 +46,90 @@ impl Schedule {
     }
 }
 
-impl Pages {
-    /// Exchanges the terms and progress of invitations with other sites, until the future is dropped.
-    pub async fn run_pairings(&self, is_leader: impl Fn() -> bool + Send + Sync) -> Infallible {
-        // A pairing is `None` while its step runs. Steps run side by side, so a silent site delays no other.
-        let mut schedules: HashMap<String, Option<Schedule>> = HashMap::new();
-        let mut steps = JoinSet::new();
-        let clock = self.0.intake.clock();
+/// Exchanges the terms and progress of invitations with other sites.
+pub(super) async fn run(site: Arc<Site>) {
+    // A pairing is `None` while its step runs. Steps run side by side, so a silent site delays no other.
+    let mut schedules: HashMap<String, Option<Schedule>> = HashMap::new();
+    let mut steps = JoinSet::new();
+    let clock = &site.clock;
+    loop {
+        let has_answers = site.engine.is_leader() && Box::pin(advance_all_answers(&site)).await;
+        let links = if site.engine.is_leader() {
+            unfinished(&site).await
+        } else {
+            Vec::new()
+        };
+        schedules.retain(|link, schedule| schedule.is_none() || links.contains(link));
+        for link in links {
+            let entry = schedules.entry(link.clone());
+            if let Some(schedule) = entry
+                .or_insert_with(|| Some(Schedule::new(String::new(), clock.now())))
+                .take()
+            {
+                steps.spawn(step(Arc::clone(&site), link, schedule));
+            }
+        }
+        let start = clock.now();
+        let elapsed = || clock.now().saturating_sub(start);
+        let mut pause = if has_answers {
+            ANSWER_PAUSE
+        } else if steps.is_empty() {
+            SEARCH_INTERVAL
+        } else {
+            MAX_LOCAL_PAUSE
+        };
         loop {
-            let has_answers = is_leader() && Box::pin(self.advance_answers()).await;
-            let links = if is_leader() {
-                self.unfinished_pairings().await
-            } else {
-                Vec::new()
-            };
-            schedules.retain(|link, schedule| schedule.is_none() || links.contains(link));
-            for link in links {
-                let entry = schedules.entry(link.clone());
-                if let Some(schedule) = entry
-                    .or_insert_with(|| Some(Schedule::new(String::new(), clock.now())))
-                    .take()
-                {
-                    steps.spawn(self.clone().step(link, schedule));
+            tokio::select! {
+                Some(Ok((link, schedule))) = steps.join_next() => {
+                    let next = Schedule::pause(&schedule, clock.now(), MAX_LOCAL_PAUSE);
+                    pause = pause.min(elapsed() + next);
+                    schedules.insert(link, Some(schedule));
                 }
-            }
-            let start = clock.now();
-            let elapsed = || clock.now().saturating_sub(start);
-            let mut pause = if has_answers {
-                ANSWER_PAUSE
-            } else if steps.is_empty() {
-                SEARCH_INTERVAL
-            } else {
-                MAX_LOCAL_PAUSE
-            };
-            loop {
-                tokio::select! {
-                    Some(Ok((link, schedule))) = steps.join_next() => {
-                        let next = Schedule::pause(&schedule, clock.now(), MAX_LOCAL_PAUSE);
-                        pause = pause.min(elapsed() + next);
-                        schedules.insert(link, Some(schedule));
-                    }
-                    () = self.0.pairing_news.notified() => break,
-                    () = clock.sleep(Duration::from_secs(pause.saturating_sub(elapsed()))) => break,
-                }
+                () = site.pairing_news.notified() => break,
+                () = clock.sleep(Duration::from_secs(pause.saturating_sub(elapsed()))) => break,
             }
         }
     }
+}
 
-    async fn unfinished_pairings(&self) -> Vec<String> {
-        let req = self.own_context();
-        let links = unfinished_pairings(req.services()).await;
-        links.unwrap_or_default()
-    }
+async fn unfinished(site: &Arc<Site>) -> Vec<String> {
+    let visit = site.public_visit(&Words::default());
+    let links = unfinished_pairings(visit.context()).await;
+    links.unwrap_or_default()
+}
 
-    /// Returns true while an answer from a member on another site is unfinished.
-    async fn advance_answers(&self) -> bool {
-        let req = self.own_context();
-        let mut has_work = false;
-        for group in req.chain.groups.values() {
-            for proxy in group.proxies() {
-                let result = advance_answers(req.services(), &*self.0, group, proxy).await;
-                has_work |= result.unwrap_or_else(|refusal| {
-                    tracing::debug!(?refusal, "a forwarded answer couldn't be handled");
-                    true
-                });
-            }
+/// Returns true while an answer from a member on another site is unfinished.
+async fn advance_all_answers(site: &Arc<Site>) -> bool {
+    let visit = site.public_visit(&Words::default());
+    let mut has_work = false;
+    for group in visit.chain.groups.values() {
+        for proxy in group.proxies() {
+            let result = advance_answers(visit.context(), &*visit.site, group, proxy).await;
+            has_work |= result.unwrap_or_else(|error| {
+                tracing::debug!(?error, "a forwarded answer couldn't be handled");
+                true
+            });
         }
-        has_work
     }
+    has_work
+}
 
-    fn own_context(&self) -> RequestContext {
-        let (head, ()) = axum::http::Request::new(()).into_parts();
-        RequestContext::new(self, &head)
+/// Does what this site can, and calls the other site if there is news or a call is due. A failure waits for the next step.
+async fn step(site: Arc<Site>, link: String, mut schedule: Schedule) -> (String, Schedule) {
+    let visit = site.public_visit(&Words::default());
+    match prepare_pairing(visit.context(), &*visit.site, &link).await {
+        Ok(state) if state != schedule.state => schedule = Schedule::new(state, visit.clock()),
+        Ok(_) => {}
+        Err(error) => tracing::debug!(?error, "a pairing couldn't be prepared"),
     }
-
-    /// Does what this site can, and calls the other site if there is news or a call is due. A failure waits for the next step.
-    async fn step(self, link: String, mut schedule: Schedule) -> (String, Schedule) {
-        let req = self.own_context();
-        match prepare_pairing(req.services(), &*self.0, &link).await {
-            Ok(state) if state != schedule.state => schedule = Schedule::new(state, req.clock()),
-            Ok(_) => {}
-            Err(refusal) => tracing::debug!(?refusal, "a pairing couldn't be prepared"),
+    if !schedule.call_pause.contains(&visit.clock()) {
+        // The step may have created a venture, which only a newer model has.
+        let visit = site.public_visit(&Words::default());
+        if let Err(error) = call_site(visit.context(), &*visit.site, &link).await {
+            tracing::debug!(?error, "a pairing's other site couldn't be called");
         }
-        if !schedule.call_pause.contains(&req.clock()) {
-            // The step may have created a venture, which only a newer model has.
-            let req = self.own_context();
-            if let Err(refusal) = call_site(req.services(), &*self.0, &link).await {
-                tracing::debug!(?refusal, "a pairing's other site couldn't be called");
-            }
-            let now = req.clock();
-            schedule.call_pause = now..now + schedule.pause(now, MAX_CALL_PAUSE);
-        }
-        (link, schedule)
+        let now = visit.clock();
+        schedule.call_pause = now..now + schedule.pause(now, MAX_CALL_PAUSE);
     }
+    (link, schedule)
 }

@@ -1,9 +1,7 @@
 //! Keeps the journal in step with the blocks that the engine has read. No job ever waits for it.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::io::ErrorKind;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,15 +10,14 @@ use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{Lane, Status};
 use folkmoot_engine::Context;
 use folkmoot_engine::status::{LAG_TOLERANCE, Rollback};
-use folkmoot_journal::{Follower, JournalError, Location, Model, Snapshot};
+use folkmoot_journal::{Follower, JournalError, Model, Snapshot};
 use folkmoot_services::migrations::GroupMigrations;
 use tokio::sync::{Mutex, watch};
 use tokio::task::spawn_blocking;
-use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
-use super::JournalProgress;
-use crate::config::Config;
+use super::JournalSettings;
+use super::progress::JournalProgress;
 
 /// The pause after catching up, so that a burst of blocks is indexed together.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -31,24 +28,17 @@ const BACKOFF: (Duration, Duration) = (Duration::from_millis(500), Duration::fro
 /// Events between two snapshots, and so the most that a start replays.
 const SNAPSHOT_EVERY: u64 = 50_000;
 
-/// Writes chain events to the journal and publishes the read model. Clones share their state.
-#[derive(Clone)]
-pub(super) struct Indexer {
+/// Writes chain events to the journal and publishes the read model.
+pub struct Indexer {
     context: Context,
-    location: Location,
-    snapshot_file: PathBuf,
-    at_once: usize,
-    /// The network's group, if this relayer serves the commons.
-    network: Option<String>,
-    dropped: BTreeSet<String>,
+    settings: JournalSettings,
     /// Opened on first use, because a long journal takes time to load.
-    follower: Arc<Mutex<Option<(Follower, Rollbacks)>>>,
+    follower: Mutex<Option<(Follower, Rollbacks)>>,
     model: watch::Sender<Arc<Model>>,
     /// Lets the members of dropped groups export and erase their data.
     model_with_dropped: watch::Sender<Arc<Model>>,
-    pub(super) progress: Arc<JournalProgress>,
-    /// Set once the web app's database is open.
-    pub(super) migrations: Option<Arc<GroupMigrations>>,
+    progress: JournalProgress,
+    migrations: Option<GroupMigrations>,
 }
 
 /// Decides when a node that is below the journal has been rolled back, and does not merely lag.
@@ -81,33 +71,36 @@ impl Rollbacks {
 }
 
 impl Indexer {
-    pub(super) fn new(config: &Config, location: Location, mut context: Context) -> Self {
+    /// No model is published until a site's `migrations` have converted the data of an earlier release.
+    pub fn new(
+        settings: JournalSettings,
+        mut context: Context,
+        migrations: Option<GroupMigrations>,
+    ) -> Self {
         context.client = context.client.in_lane(Lane::Background);
         Self {
             context,
-            location,
-            snapshot_file: config.database.with_extension("journal.snapshot"),
-            at_once: config.journal_reads(),
-            network: config
-                .commons
-                .as_ref()
-                .map(|commons| commons.network.clone()),
-            dropped: config.dropped(),
-            follower: Arc::default(),
+            settings,
+            follower: Mutex::default(),
             model: watch::Sender::default(),
             model_with_dropped: watch::Sender::default(),
-            progress: Arc::default(),
-            migrations: None,
+            progress: JournalProgress::default(),
+            migrations,
         }
     }
 
     /// Subscribes to the latest read model.
-    pub(super) fn model(&self) -> watch::Receiver<Arc<Model>> {
+    pub fn model(&self) -> watch::Receiver<Arc<Model>> {
         self.model.subscribe()
     }
 
-    pub(super) fn model_with_dropped(&self) -> watch::Receiver<Arc<Model>> {
-        self.model_with_dropped.subscribe()
+    pub(crate) fn model_with_dropped(&self) -> Arc<Model> {
+        Arc::clone(&self.model_with_dropped.borrow())
+    }
+
+    /// Describes the progress of the first read, until the model has every group.
+    pub fn unfinished(&self) -> Option<String> {
+        self.progress.unfinished(&self.context.pulse)
     }
 
     /// Returns false, and publishes nothing, while the groups have data from an earlier release to convert.
@@ -122,7 +115,7 @@ impl Indexer {
             }
         }
         self.model_with_dropped.send_replace(Arc::clone(&model));
-        for group in &self.dropped {
+        for group in &self.settings.dropped {
             let served = Arc::make_mut(&mut model);
             served.groups.remove(group);
             served.unread.remove(group);
@@ -135,6 +128,7 @@ impl Indexer {
     /// commons wait for.
     fn wanted(&self, model: &Model) -> BTreeSet<String> {
         let seats = self
+            .settings
             .network
             .iter()
             .filter_map(|network| model.group(network))
@@ -144,15 +138,15 @@ impl Indexer {
             .flat_map(|seat| seat.holder.keys());
         let own = self.context.pulse.now().followed;
         own.iter()
-            .chain(&self.network)
-            .chain(&self.dropped)
+            .chain(&self.settings.network)
+            .chain(&self.settings.dropped)
             .cloned()
             .chain(others.map(str::to_owned))
             .collect()
     }
 
     /// Indexes new events. Publishes the model even if only some of them could be read.
-    pub(super) async fn catch_up(&self) -> Result<(), JournalError> {
+    pub async fn catch_up(&self) -> Result<(), JournalError> {
         self.index(|| None).await
     }
 
@@ -168,9 +162,10 @@ impl Indexer {
         let (follower, rollbacks) = match &mut *opened_follower {
             Some(opened_follower) => opened_follower,
             None => {
-                let store = self.location.open().await?;
+                let store = self.settings.location.open().await?;
                 let (client, snapshot) = (self.context.client.clone(), self.read_snapshot().await);
-                let follower = Follower::resume(store, client, self.at_once, snapshot).await?;
+                let follower =
+                    Follower::resume(store, client, self.settings.at_once, snapshot).await?;
                 let mut follower = follower.counting(Arc::clone(&self.progress.groups_read));
                 if self.publish(follower.model(), false).await {
                     self.progress.record(&follower, &self.context.pulse);
@@ -181,7 +176,7 @@ impl Indexer {
         rollbacks.follow(follower, &self.context).await?;
         let wanted = self.wanted(&self.model.borrow());
         let mut caught_up = follower.catch_up_to(&wanted, known_head()).await;
-        if self.network.is_some()
+        if self.settings.network.is_some()
             && let more = self.wanted(&follower.model())
             && more != wanted
         {
@@ -205,7 +200,7 @@ impl Indexer {
     }
 
     async fn read_snapshot(&self) -> Option<Snapshot> {
-        let file = self.snapshot_file.clone();
+        let file = self.settings.snapshot_file.clone();
         match spawn_blocking(move || Snapshot::read(&file)).await.ok()? {
             Ok(snapshot) => return Some(snapshot),
             Err(error) if error.kind() == ErrorKind::NotFound => {}
@@ -215,41 +210,37 @@ impl Indexer {
     }
 
     async fn write_snapshot(&self, snapshot: Snapshot) {
-        let file = self.snapshot_file.clone();
+        let file = self.settings.snapshot_file.clone();
         if let Ok(Err(error)) = spawn_blocking(move || snapshot.write(&file)).await {
             warn!(%error, "can't save the journal's snapshot: the next start will be slower");
         }
     }
 
-    /// Catches up after each block that the engine reads, until `stop` is cancelled.
-    pub(super) async fn watch(self, stop: CancellationToken) -> Result<(), Infallible> {
+    /// Catches up after each block that the engine reads, until the future is dropped.
+    pub async fn run(&self) {
         let Context { clock, pulse, .. } = &self.context;
-        let watching = async {
-            let (mut backoff, mut seen) = (Backoff::new(BACKOFF.0, BACKOFF.1), None);
-            loop {
-                let updated = pulse.updated();
-                let now = Some((
-                    pulse.moment().next_height,
-                    pulse.groups(),
-                    pulse.rollback(),
-                    clock.now() / MAX_IDLE_SECONDS,
-                ));
-                if now == seen {
-                    tokio::select! {
-                        () = updated => {}
-                        () = clock.sleep(Duration::from_secs(MAX_IDLE_SECONDS)) => {}
-                    }
-                } else if let Err(error) = self.index(|| self.known_head()).await {
-                    warn!(%error, "can't update the journal, so the web app is out of date");
-                    clock.sleep(backoff.step()).await;
-                } else {
-                    backoff.reset();
-                    seen = now;
-                    clock.sleep(PAUSE).await;
+        let (mut backoff, mut seen) = (Backoff::new(BACKOFF.0, BACKOFF.1), None);
+        loop {
+            let updated = pulse.updated();
+            let now = Some((
+                pulse.moment().next_height,
+                pulse.groups(),
+                pulse.rollback(),
+                clock.now() / MAX_IDLE_SECONDS,
+            ));
+            if now == seen {
+                tokio::select! {
+                    () = updated => {}
+                    () = clock.sleep(Duration::from_secs(MAX_IDLE_SECONDS)) => {}
                 }
+            } else if let Err(error) = self.index(|| self.known_head()).await {
+                warn!(%error, "can't update the journal, so the web app is out of date");
+                clock.sleep(backoff.step()).await;
+            } else {
+                backoff.reset();
+                seen = now;
+                clock.sleep(PAUSE).await;
             }
-        };
-        stop.run_until_cancelled(watching).await;
-        Ok(())
+        }
     }
 }

@@ -8,7 +8,7 @@ use folkmoot_engine::status::SharedStatus;
 use folkmoot_journal::Follower;
 
 #[derive(Default)]
-pub(crate) struct JournalProgress {
+pub(super) struct JournalProgress {
     /// The follower raises this while it reads, before a model is published.
     pub(super) groups_read: Arc<AtomicUsize>,
     /// The groups that the last published model needs no more reading for.
@@ -33,7 +33,7 @@ impl JournalProgress {
     }
 
     /// Describes the progress, unless the pages of all groups have become available.
-    pub(crate) fn unfinished(&self, engine: &SharedStatus) -> Option<String> {
+    pub(super) fn unfinished(&self, engine: &SharedStatus) -> Option<String> {
         if self.is_complete.load(Ordering::Relaxed) {
             return None;
         }

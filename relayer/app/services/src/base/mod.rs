@@ -35,4 +35,5 @@ pub mod restrictions;
 pub mod secret;
 pub mod sessions;
 pub mod shared_costs;
+pub mod short_code;
 pub mod site_names;

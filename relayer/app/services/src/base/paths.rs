@@ -115,3 +115,8 @@ pub fn local(path: &str) -> &str {
         "/"
     }
 }
+
+/// Returns the path of a page of the shared resources.
+pub fn commons(below: impl std::fmt::Display) -> String {
+    format!("/commons/{below}")
+}

@@ -2,23 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
-use folkmoot_chain::clock::{Suspensions, Uptime};
+use folkmoot_chain::clock::{Clock, Suspensions};
 use folkmoot_protocol::outages::end_of_wait;
 use serde_json::json;
 
 use super::database::Database;
 
-type ReadUptime = Box<dyn Fn() -> Uptime + Send + Sync>;
-
 #[derive(Default)]
 pub struct Restrictions {
-    /// Set on a site that runs its own chain.
-    uptime: OnceLock<ReadUptime>,
+    /// Knows the outages of a site that runs its own chain.
+    clock: Option<Arc<dyn Clock>>,
     stored: Mutex<Arc<Stored>>,
     /// The setting `dropped_groups`.
-    dropped: OnceLock<BTreeSet<String>>,
+    dropped: BTreeSet<String>,
     /// Held while the rows are read, so that an older result can't replace a newer one.
     refreshing: tokio::sync::Mutex<()>,
 }
@@ -33,6 +31,14 @@ struct Stored {
 }
 
 impl Restrictions {
+    pub fn new(dropped: BTreeSet<String>, clock: Arc<dyn Clock>) -> Self {
+        Self {
+            clock: Some(clock),
+            dropped,
+            ..Self::default()
+        }
+    }
+
     pub async fn refresh(&self, db: &Database) -> Result<(), sqlx::Error> {
         let _turn = self.refreshing.lock().await;
         let select = sqlx::query_as(
@@ -64,11 +70,7 @@ impl Restrictions {
     pub async fn record_periods(&self, db: &Database, now: u64) -> Result<(), sqlx::Error> {
         let stored = self.stored();
         let mut periods = Suspensions::clone(&stored.periods);
-        for group in stored
-            .causes
-            .keys()
-            .chain(self.dropped.get().into_iter().flatten())
-        {
+        for group in stored.causes.keys().chain(&self.dropped) {
             periods.entry(group.clone()).or_default();
         }
         for (group, own) in &mut periods {
@@ -97,24 +99,14 @@ impl Restrictions {
         Arc::clone(&self.stored().periods)
     }
 
-    /// Only the first call has an effect.
-    pub fn set_uptime(&self, uptime: ReadUptime) {
-        self.uptime.get_or_init(|| uptime);
-    }
-
     /// Returns the Unix time at which a group's waiting period ends, once its outages and suspensions are made up for.
     pub(crate) fn end_of_wait(&self, group: &str, period: &Range<u64>) -> u64 {
-        let outages = self.uptime.get().map(|uptime| uptime().outages_of(group));
+        let outages = (self.clock.as_ref()).map(|clock| clock.uptime().outages_of(group));
         end_of_wait(period, &outages.unwrap_or_default())
     }
 
-    /// Only the first call has an effect.
-    pub fn set_dropped(&self, groups: BTreeSet<String>) {
-        self.dropped.get_or_init(|| groups);
-    }
-
     pub fn is_dropped(&self, group: &str) -> bool {
-        self.dropped.get().is_some_and(|all| all.contains(group))
+        self.dropped.contains(group)
     }
 
     /// Whether a group may take no new action. A dropped group counts as suspended.
@@ -123,7 +115,7 @@ impl Restrictions {
     }
 
     pub fn has_suspensions(&self) -> bool {
-        self.dropped.get().is_some_and(|all| !all.is_empty()) || !self.stored().causes.is_empty()
+        !self.dropped.is_empty() || !self.stored().causes.is_empty()
     }
 
     /// Returns each suspended group with the group that the host suspended, which is its parent if it is a subgroup.

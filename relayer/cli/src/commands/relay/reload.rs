@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use folkmoot_chain::keystore::Keystore;
-use folkmoot_daemon::relay::{Reloader, Signers};
+use folkmoot_daemon::relay::Reloader;
 use secrecy::SecretString;
 use tracing::warn;
 
@@ -63,7 +63,7 @@ impl ConfigWatcher {
         // Decrypting a key takes a fraction of a second.
         let loading = tokio::task::spawn_blocking(move || {
             let keystore = Keystore::open(&config.keystore, passphrase)?;
-            Signers::of_keystore(&config, &keystore).map(|signers| (config, signers))
+            config.signers(&keystore).map(|signers| (config, signers))
         });
         let loaded = loading
             .await

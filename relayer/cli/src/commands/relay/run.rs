@@ -46,7 +46,7 @@ pub async fn run(
     output.print(&Started {
         api: relay.api_url(),
         admin: relay.admin_url(),
-        pages: relay.pages().map(|pages| pages.url().to_owned()),
+        pages: relay.site().map(|site| site.url().to_owned()),
     })?;
     let stopper = relay.stopper();
     let watching = Box::pin(watcher.watch(relay.reloader(config), passphrase));
@@ -99,7 +99,7 @@ fn signers(config: &Config) -> Result<(Signers, SecretString), CliError> {
     require_keys(config)?;
     let keys = KeystoreArgs::from_config(config);
     let passphrase = keys.passphrase()?;
-    Ok((Signers::of_keystore(config, &keys.open()?)?, passphrase))
+    Ok((config.signers(&keys.open()?)?, passphrase))
 }
 
 impl Report for Started {

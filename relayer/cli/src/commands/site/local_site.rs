@@ -12,6 +12,7 @@ use folkmoot_services::database::{Database, schema};
 use folkmoot_services::hosting::Admin;
 use folkmoot_services::migrations::convert_database;
 use folkmoot_services::register::Registers;
+use folkmoot_services::restrictions::Restrictions;
 use folkmoot_site::{Running, Settings, SiteHome};
 
 use crate::commands::relay::ConfigArgs;
@@ -93,8 +94,8 @@ impl LocalSite {
             ));
         };
         founders.extend(pages.founders.iter().cloned());
-        let registers = Registers::default();
-        registers.restrictions.set_dropped(pages.dropped.clone());
+        let restrictions = Restrictions::new(pages.dropped.clone(), Arc::new(SystemClock));
+        let registers = Registers::new(restrictions, None);
         let source = config.pages_database()?;
         if config.postgres.is_none() && !source.name().exists() {
             return Err(CliError::refused(format!(

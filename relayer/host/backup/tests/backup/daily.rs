@@ -149,7 +149,7 @@ async fn a_backup_delays_no_write_and_erased_text_leaves_the_disk_once_it_ends()
     let site = Site::new().await;
     let file = site.at("home/folkmoot.pages.sqlite");
     let source = Source::File(file.clone());
-    let db = Database::open(source, &folkmoot_pages::schema())
+    let db = Database::open(source, &folkmoot_services::database::schema())
         .await
         .unwrap();
     let write = async |sql: &'static str| {

@@ -12,7 +12,7 @@ async fn every_migration_is_embedded_as_sqlx_would_read_it() {
             .collect::<Vec<_>>()
     };
     for (schema, name, sqlite_folder) in [
-        (folkmoot_pages::schema(), "app/services", ""),
+        (folkmoot_services::database::schema(), "app/services", ""),
         (folkmoot_store::schema(), "core/store", "sqlite"),
         (folkmoot_journal::schema(), "app/journal", "sqlite"),
         (folkmoot_hub::schema(), "resources/hub", "sqlite"),

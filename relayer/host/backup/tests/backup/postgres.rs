@@ -146,7 +146,10 @@ async fn site_on_postgres() -> (Site, Database) {
     let location = Location::Postgres(old.url.as_str().into());
     location.open().await.unwrap();
     folkmoot_hub::migrate(&location, None).await.unwrap();
-    for schema in [folkmoot_store::schema(), folkmoot_pages::schema()] {
+    for schema in [
+        folkmoot_store::schema(),
+        folkmoot_services::database::schema(),
+    ] {
         schema.migrate(&location.source(), None).await.unwrap();
     }
     old.run(ROWS).await;

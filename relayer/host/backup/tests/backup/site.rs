@@ -50,7 +50,7 @@ impl Site {
         folkmoot_hub::migrate(&Location::Sqlite(commons), None)
             .await
             .unwrap();
-        folkmoot_pages::record_restore(&home.join("folkmoot.pages.sqlite"), 1..2, true)
+        folkmoot_runtime::record_restore(&home.join("folkmoot.pages.sqlite"), 1..2, true)
             .await
             .unwrap();
         let chain = Connection::open(home.join("chain.sqlite")).unwrap();

@@ -7,14 +7,14 @@ use axum::http::header;
 use axum::http::uri::Authority;
 use axum::middleware::Next;
 use axum::response::Response;
-use folkmoot_pages::Host;
+use folkmoot_runtime::Host;
 
 pub(super) async fn note(
-    State(host): State<Option<Arc<dyn Host>>>,
+    State(host): State<Arc<dyn Host>>,
     request: Request,
     next: Next,
 ) -> Response {
-    if let Some((host, authority)) = host.zip(authority(&request)) {
+    if let Some(authority) = authority(&request) {
         host.note_request(authority);
     }
     next.run(request).await

@@ -5,9 +5,9 @@ use axum::http::{Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use folkmoot_detail::detail;
-use folkmoot_http::ApiError;
 use folkmoot_pages::Pages;
 use folkmoot_protocol::intake::Problem;
+use folkmoot_server::api::ApiError;
 
 /// Other servers follow no redirects, because a redirect isn't signed. A partner learns the new address from the signed
 /// response on these routes.
@@ -15,16 +15,11 @@ const FOR_OTHER_SERVERS: [&str; 2] = ["/api/v1/links/", "/api/v1/federation/"];
 /// A proxy that checks the site under a former name, such as `localhost`, must not take the site out of service.
 const PROBES: [&str; 2] = ["/healthz", "/readyz"];
 
-pub(super) async fn redirect(
-    State(pages): State<Option<Pages>>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let moved = pages.filter(|pages| pages.is_earlier_address(request.headers()));
-    match moved {
-        Some(pages) if !is_served_at_any_address(&request) => site_moved(&request, pages.url()),
-        _ => next.run(request).await,
+pub(super) async fn redirect(State(pages): State<Pages>, request: Request, next: Next) -> Response {
+    if pages.is_earlier_address(request.headers()) && !is_served_at_any_address(&request) {
+        return site_moved(&request, pages.site.url());
     }
+    next.run(request).await
 }
 
 fn is_served_at_any_address(request: &Request) -> bool {

@@ -1,35 +1,18 @@
-//! The relayer's REST API.
-//!
-//! On the public address, members submit signed ballots and orders and look up their receipts. The handlers pass these to
-//! [`folkmoot_engine::intake`]. On a second address, the operator reads probes and metrics.
+//! Adds the routes of a site, its own chain and the commons to those of [`folkmoot_server`].
 
 mod arrivals;
-mod ballot_boxes;
-mod ballots;
-mod followed_site;
+mod extension;
 mod former_address;
-mod group_code;
-mod links;
-mod local_client;
-mod metrics;
-pub(crate) mod middleware;
-mod openapi;
-mod orders;
-mod probes;
-mod problem;
 mod proposals;
 mod read_access;
-mod receipts;
 mod routes;
-mod state;
 
-use folkmoot_http::ApiError;
-pub(crate) use followed_site::FollowedSite;
-pub(crate) use local_client::LocalClient;
-pub(crate) use middleware::acceptor;
-pub use routes::openapi;
-pub(crate) use routes::{serve, serve_operator};
-pub(crate) use state::AppState;
+pub(crate) use extension::SiteExtension;
+pub use folkmoot_server::api::MAX_BODY;
+pub(crate) use routes::routes;
+use serde_json::Value;
 
-/// The maximum size of a request body, in bytes. It fits more than 100 ballots with reasons.
-pub const MAX_BODY: usize = 64 * 1024;
+/// Returns the OpenAPI document of the relayer's and the site's endpoints. The commons have their own.
+pub fn openapi() -> Value {
+    folkmoot_server::api::openapi(folkmoot_pages::site_api_paths)
+}

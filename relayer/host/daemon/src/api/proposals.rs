@@ -10,13 +10,12 @@ use folkmoot_api::charter::ElectorateKind;
 use folkmoot_engine::intake::{Intake, ListedProposal};
 use folkmoot_protocol::intake::Problem;
 use folkmoot_rules::ProposalId;
+use folkmoot_server::api::ApiError;
 use folkmoot_services::groups::routes::PROPOSALS;
 use folkmoot_services::groups::types::{
     JointResult, ProposalQuery, ProposalState, ProposalSummary,
 };
 use folkmoot_services::paging::{PageQuery, PageRequest, Paged};
-
-use super::ApiError;
 
 fn is_listing(request: &Request) -> bool {
     let path = request.extensions().get::<MatchedPath>();

@@ -8,8 +8,8 @@ use std::time::Duration;
 use folkmoot_chain::is_denom;
 use folkmoot_engine::PeerAddresses;
 use folkmoot_home::{ConfigError, Secret, invalid};
-use folkmoot_pages::ChainEndpoints;
 use folkmoot_plan::Key;
+use folkmoot_runtime::ChainEndpoints;
 
 use super::commons::{Commons, Tls};
 use super::fees::check_fees;

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use folkmoot_home::{ConfigError, invalid};
-use folkmoot_pages::{ANYBODY, Mail, MailError, PARTNERS};
+use folkmoot_mail::{Mail, MailError};
+use folkmoot_services::founding::links::{ANYBODY, PARTNERS};
 use folkmoot_words::{Denomination, DenominationError};
 
 use super::unchecked::UncheckedConfig;

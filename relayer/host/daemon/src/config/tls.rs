@@ -7,10 +7,10 @@ use tokio_rustls::rustls::ServerConfig;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 
-use crate::config::{ConfigError, Tls};
+use super::{ConfigError, Tls};
 
 /// Returns `None` if no certificate is configured.
-pub(crate) fn acceptor(tls: &Tls) -> Result<Option<TlsAcceptor>, ConfigError> {
+pub(super) fn acceptor(tls: &Tls) -> Result<Option<TlsAcceptor>, ConfigError> {
     let Some((certificates, key)) = tls.read_identity()? else {
         return Ok(None);
     };

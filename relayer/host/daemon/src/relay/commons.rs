@@ -1,21 +1,18 @@
-//! Starts the commons server inside a relayer.
+//! Configures the commons, and starts a network's gRPC server and its publisher.
 
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use folkmoot_chain::clock::wait_for;
 use folkmoot_engine::{Context, TaskGroup};
 use folkmoot_gateway::topics::Publisher;
-use folkmoot_hub::{Hub, Location, OnDemand, OpenError, Settings};
-use tokio_util::sync::CancellationToken;
+use folkmoot_hub::{Hub, Settings};
+use folkmoot_runtime::Site;
+use folkmoot_server::listen;
 use tracing::info;
 
 use super::error::RelayError;
-use super::indexer::Indexer;
-use super::listener::listen;
-use crate::api::LocalClient;
-use crate::config::{Commons, Config, Provider, broker_address};
+use crate::config::{Config, Provider, broker_address};
 
 /// A relayer's running commons services.
 pub struct Serving {
@@ -27,12 +24,12 @@ pub struct Serving {
     pub publisher: Option<Arc<Publisher>>,
 }
 
-fn settings(
+pub(super) fn settings(
     config: &Config,
     context: &Context,
     origin: &str,
-    commons: Commons,
 ) -> Result<Settings, RelayError> {
+    let commons = config.commons.clone().unwrap_or_default();
     Ok(Settings {
         network: commons.network,
         origin: origin.to_owned(),
@@ -48,91 +45,21 @@ fn settings(
     })
 }
 
-/// Prepares the commons that joint ventures switch on themselves, and opens it if they have.
-pub(super) async fn on_demand(
+/// Returns `None` unless a network is configured.
+pub(super) async fn serve(
     config: &Config,
-    context: &Context,
-    origin: &str,
-    indexer: &Indexer,
-    client: LocalClient,
-) -> Result<Arc<OnDemand>, RelayError> {
-    let settings = settings(config, context, origin, Commons::default())?;
-    let is_postgres = matches!(settings.database, Location::Postgres(_));
-    let commons = OnDemand::new(
-        settings,
-        context.client.clone(),
-        indexer.model(),
-        Arc::new(client),
-        Arc::clone(&context.clock),
-    );
-    let is_transient = |error: &OpenError| is_postgres && error.is_retry();
-    let opened = wait_for("PostgreSQL", context.clock.as_ref(), is_transient, || {
-        commons.open_if_used()
-    });
-    opened.await.map_err(Box::new)?;
-    Ok(Arc::new(commons))
-}
-
-/// Runs the background jobs from the moment when the commons is opened.
-pub(super) async fn run_on_demand(
-    commons: Arc<OnDemand>,
-    stop: CancellationToken,
-) -> Result<(), String> {
-    match stop.run_until_cancelled(commons.wait()).await {
-        Some(hub) => run(Arc::clone(hub), stop).await,
-        None => Ok(()),
-    }
-}
-
-async fn run(hub: Arc<Hub>, stop: CancellationToken) -> Result<(), String> {
-    match stop.run_until_cancelled(hub.run()).await {
-        Some(()) => Err("its writer has died".to_owned()),
-        None => hub
-            .keep_refusals()
-            .await
-            .map_err(|refusal| refusal.to_string()),
-    }
-}
-
-/// Opens the commons, waiting for PostgreSQL if necessary. Returns `None` if no network is configured.
-pub(super) async fn open(
-    config: &Config,
-    context: &Context,
-    origin: &str,
-    indexer: &Indexer,
-    client: LocalClient,
-) -> Result<Option<Arc<Hub>>, RelayError> {
-    let Some(commons) = config.commons.clone() else {
-        return Ok(None);
-    };
-    let settings = settings(config, context, origin, commons)?;
-    let client = Arc::new(client);
-    let is_postgres = matches!(settings.database, Location::Postgres(_));
-    let is_transient = |error: &OpenError| is_postgres && error.is_retry();
-    let hub = wait_for("PostgreSQL", context.clock.as_ref(), is_transient, || {
-        Hub::open(
-            settings.clone(),
-            context.client.clone(),
-            indexer.model(),
-            client.clone(),
-            Arc::clone(&context.clock),
-        )
-    });
-    Ok(Some(hub.await.map_err(Box::new)?))
-}
-
-/// Starts the commons' background tasks.
-pub(super) async fn launch(
-    config: &Config,
-    hub: Option<Arc<Hub>>,
+    site: Option<&Site>,
     tasks: &mut TaskGroup,
-    stop: &CancellationToken,
 ) -> Result<Option<Serving>, RelayError> {
-    let Some((hub, commons)) = hub.zip(config.commons.as_ref()) else {
+    let (Some(site), Some(commons)) = (site, &config.commons) else {
         return Ok(None);
     };
+    let Some(hub) = site.network() else {
+        return Ok(None);
+    };
+    let stop = site.engine.stop_token();
     let mut serving = Serving {
-        hub: Arc::clone(&hub),
+        hub: Arc::clone(hub),
         grpc: None,
         publisher: None,
     };
@@ -143,7 +70,7 @@ pub(super) async fn launch(
         tasks.spawn(
             "grpc",
             folkmoot_gateway::grpc::serve(
-                Arc::clone(&hub),
+                Arc::clone(hub),
                 listening.listener,
                 config.tls.read_identity()?,
                 stop.clone(),
@@ -151,16 +78,12 @@ pub(super) async fn launch(
         );
     }
     if let Some(url) = &commons.broker {
-        let (publisher, stop) = (
-            Arc::new(Publisher::new(Arc::clone(&hub), broker_address(url)?)),
-            stop.clone(),
-        );
+        let publisher = Arc::new(Publisher::new(Arc::clone(hub), broker_address(url)?));
         serving.publisher = Some(Arc::clone(&publisher));
         tasks.spawn("topics", async move {
             stop.run_until_cancelled(publisher.run()).await;
             Ok::<_, Infallible>(())
         });
     }
-    tasks.spawn("commons", run(hub, stop.clone()));
     Ok(Some(serving))
 }

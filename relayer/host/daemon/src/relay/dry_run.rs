@@ -19,5 +19,5 @@ pub async fn survey(
     clock: Arc<dyn Clock>,
 ) -> Result<Survey, RelayError> {
     let settings = config.engine_settings()?;
-    Ok(folkmoot_engine::survey(&settings, signers.keys, clock).await?)
+    Ok(folkmoot_engine::survey(&settings, signers, clock).await?)
 }

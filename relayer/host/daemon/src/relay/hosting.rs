@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use folkmoot_pages::Host;
+use folkmoot_runtime::Host;
 use folkmoot_services::health::Checks;
 
 /// What a site that runs its own chain adds to its relayer. Such a relayer also signs receipts.

@@ -20,7 +20,7 @@ impl Relay {
     /// `started` must be the configuration that this relayer was started with.
     pub fn reloader(&self, started: &Config) -> Reloader {
         Reloader {
-            engine: self.engine.clone(),
+            engine: self.engine().clone(),
             webhooks: self.webhooks.clone(),
             started: started.clone(),
         }
@@ -46,7 +46,7 @@ impl Reloader {
             },
             ..self.started.clone()
         };
-        self.engine.reconfigure(&adopted.fees, signers.keys).await?;
+        self.engine.reconfigure(&adopted.fees, signers).await?;
         self.webhooks.send_replace(urls_of(config));
         info!(groups = adopted.groups.len(), "reloaded the configuration");
         if adopted != *config {
@@ -64,7 +64,7 @@ impl Reloader {
             let new = signers.address(group, &self.started.prefix);
             (accounts.own(group)).is_some_and(|old| new.as_deref() != Some(old.address()))
         };
-        match signers.keys.groups.keys().find(is_replaced) {
+        match signers.groups.keys().find(is_replaced) {
             Some(group) if self.started.commons.is_some() => {
                 Err(RelayError::NeedsRestart(group.clone()))
             }

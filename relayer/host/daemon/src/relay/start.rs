@@ -1,19 +1,20 @@
-//! Starts a relayer: the engine, the web app, the commons and the HTTP servers.
+//! Starts a relayer: the server, its site, the commons and the webhooks.
 
 use std::pin::Pin;
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_engine::faults::{Faults, NoFaults};
-use folkmoot_engine::{Engine, TaskGroup};
+use folkmoot_pages::Pages;
+use folkmoot_protocol::links::Links;
+use folkmoot_runtime::demo::Demo;
+use folkmoot_server::Server;
 use folkmoot_services::backups::Backups;
-use folkmoot_store::Lock;
-use tokio_util::task::AbortOnDropHandle;
-use tracing::info;
+use folkmoot_services::health::Checks;
+use folkmoot_services::link_health;
 
-use super::listener::listen;
-use super::{Hosting, Relay, RelayError, Signers, commons, links, site, storage, webhooks};
-use crate::api::{self, AppState};
+use super::{Hosting, Relay, RelayError, Signers, commons, site, storage, webhooks};
+use crate::api::{self, SiteExtension};
 use crate::config::Config;
 
 /// The parts of a relayer that its caller supplies, and that no setting describes.
@@ -26,6 +27,8 @@ pub struct Environment {
     pub hosting: Option<Hosting>,
     /// Makes the backups and off-site copies of a relayer that has the web app.
     pub backups: Option<Arc<dyn Backups>>,
+    /// Makes the site a demo.
+    pub demo: Option<Arc<Demo>>,
 }
 
 impl Environment {
@@ -36,6 +39,7 @@ impl Environment {
             faults: Arc::new(NoFaults),
             hosting: None,
             backups: None,
+            demo: None,
         }
     }
 }
@@ -63,73 +67,61 @@ async fn assemble(
         clock,
         faults,
         hosting,
-        backups,
-    } = environment;
-    let lock = lock_database(config)?;
+        ..
+    } = &environment;
+    let lock = folkmoot_server::lock(&config.database, config.listen)?;
     let config = &storage::wait_for(config, clock.as_ref()).await?;
-    let settings = config.engine_settings()?;
-    let engine = match hosting {
-        Some(_) => Box::pin(Engine::open_on_site(&settings, signers.keys, clock, faults)).await?,
-        None => Box::pin(Engine::open(&settings, signers.keys, clock, faults)).await?,
+    let settings = config.server_config(hosting.is_some())?;
+    let (clock, faults) = (Arc::clone(clock), Arc::clone(faults));
+    let mut server = Server::open(settings, signers, clock, faults, Some(lock)).await?;
+    let checks = Checks::default();
+    match hosting {
+        Some(hosting) => checks.include(hosting.checks()),
+        // A site with its own chain keeps its own record of where each database is.
+        None => storage::remember(config),
+    }
+
+    let (site, connection) = if let Some(settings) = &config.pages {
+        let origin = config.origin(server.address());
+        let connector = server.connector(origin.clone());
+        let site = site::open(
+            config,
+            settings,
+            origin,
+            connector,
+            &environment,
+            checks.clone(),
+        );
+        let site = Box::pin(site).await?;
+        site.spawn_jobs(&mut server.tasks);
+        let connection = site.connection();
+        (Some(site), connection)
+    } else {
+        let connection = server.connector(config.peers.own.clone()).connect(None);
+        connection.links.load().await;
+        (None, connection)
     };
-    // A site keeps its own record of where each database is.
-    if hosting.is_none() {
-        storage::remember(config);
-    }
-    let (handle, from) = (engine.handle(), engine.start_height());
-    let members = listen(config.listen).await?;
-    let operator = listen(config.admin_listen).await?;
-    let (api, admin) = (members.address, operator.address);
-    info!(chain = handle.context().client.chain_id(), from, %api, %admin, "ready");
+    let links = connection.links.clone();
+    checks.watch_all(link_health::NAME, move || {
+        let statuses = links.statuses().into_iter();
+        statuses.map(link_health::check).collect()
+    });
+    let commons = commons::serve(config, site.as_deref(), &mut server.tasks).await?;
 
-    let stop = handle.stop_token();
-    let mut tasks = TaskGroup::new(stop.clone());
-    let transport = engine.open_links(links::settings(config, api)?).await;
-    let (mut state, batch_writer) =
-        AppState::new(config, handle.clone(), transport.clone(), hosting);
-    let site = site::open(config, &mut state, api).await?;
-    let commons = commons::launch(config, state.hub.clone(), &mut tasks, &stop).await?;
-    if let Some((pages, indexer)) = site.clone() {
-        if let Some(backups) = backups {
-            pages.set_backups(backups).await;
-            tasks.spawn("backups", site::keep_backups(pages.clone(), stop.clone()));
-        }
-        site::spawn(config, pages, indexer, &handle, &mut tasks);
-    }
-    let webhooks = webhooks::spawn(config, &state, site.as_ref(), &engine, api, &mut tasks)?;
-    engine.spawn(&mut tasks);
-    let pages = site.as_ref().map(|(pages, _)| pages.clone());
-    links::spawn(&state, pages.as_ref(), &mut tasks);
-    let tls = api::acceptor(&config.tls)?;
-    let serving = api::serve(members.listener, tls, state.clone(), pages, stop.clone());
-    tasks.spawn("api", serving);
-    let serving = api::serve_operator(operator.listener, state, stop.clone());
-    tasks.spawn("admin", serving);
-    tasks.spawn("ballot writer", batch_writer.run(stop));
-
-    let relay = Relay {
-        api: format!("{}://{api}", config.tls.scheme()),
-        listen: api,
-        admin,
-        engine: handle,
-        links: transport,
+    // The other half of the connections is reserved for voting.
+    let max_streams = config.limits.max_connections / 2;
+    let pages = site.clone().map(|site| Pages::new(site, max_streams));
+    let extension = SiteExtension {
+        pages: pages.clone(),
+        checks,
+    };
+    let api = server.api(connection, Arc::new(extension));
+    let webhooks = webhooks::spawn(config, &api, site.clone(), &mut server)?;
+    let routes = api::routes(&api, pages, hosting.clone());
+    Ok(Relay {
+        relayer: server.start(api, routes),
         site,
         commons,
         webhooks,
-        tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),
-        _lock: lock,
-    };
-    if let (Some(pages), Some(endpoints)) = (relay.pages(), &config.endpoints) {
-        pages.suggest_chain(endpoints.clone());
-    }
-    Ok(relay)
-}
-
-fn lock_database(config: &Config) -> Result<Lock, RelayError> {
-    let holder = format!(
-        "process {}, whose API is to listen at {}",
-        std::process::id(),
-        config.listen
-    );
-    Ok(Lock::take(&config.database, &holder)?)
+    })
 }

@@ -9,7 +9,8 @@ use folkmoot_chain::Node;
 use folkmoot_engine::Handle;
 use folkmoot_journal::Model;
 use folkmoot_outbound::GuardedClient;
-use folkmoot_pages::Pages;
+use folkmoot_runtime::Site;
+use folkmoot_server::api::FollowedSite;
 use folkmoot_services::off_chain::OffChain;
 use folkmoot_store::{JobOutcome, WebhookEvent, WebhookRecord, WebhookStore};
 use folkmoot_words::Words;
@@ -21,7 +22,6 @@ use tracing::warn;
 use super::delivery::{Delivery, MAX_AGE, report};
 use super::events;
 use super::payload::Writer;
-use crate::api::FollowedSite;
 use crate::coin_names;
 use crate::config::{Config, Secret};
 
@@ -47,8 +47,8 @@ pub(crate) struct Sources {
     pub store: WebhookStore,
     pub client: GuardedClient,
     pub words: Words,
-    /// The web app and its address, if it is on.
-    pub pages: Option<(Pages, String)>,
+    /// Set if the web app is on.
+    pub site: Option<Arc<Site>>,
     pub followed_site: Option<Arc<FollowedSite>>,
 }
 
@@ -179,7 +179,7 @@ impl Sources {
             off_chain: &off_chain,
             group,
             words: &self.words,
-            origin: self.pages.as_ref().map(|(_, origin)| origin.as_str()),
+            origin: self.site.as_deref().map(Site::url),
         };
         let now = context.stamp();
         let since = record.since.max(now.saturating_sub(MAX_AGE.0));
@@ -225,7 +225,7 @@ impl Sources {
         {
             return Ok(false);
         }
-        let pages = self.pages.as_ref();
-        Ok(pages.is_none_or(|(pages, _)| pages.public_chain_access().reads(group)))
+        let site = self.site.as_ref();
+        Ok(site.is_none_or(|site| site.public_chain_access().reads(group)))
     }
 }

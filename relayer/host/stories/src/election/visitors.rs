@@ -4,8 +4,8 @@ use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::{Election, Method};
 use folkmoot_booth::Selection;
-use folkmoot_pages::{DemoVisits, Pages};
 use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_runtime::demo::DemoVisits;
 use secrecy::ExposeSecret;
 
 use super::coop::{BOARD, Coop, PLACES};
@@ -48,17 +48,17 @@ pub(crate) struct OpenElection<'h> {
 }
 
 impl<'h> OpenElection<'h> {
-    /// Creates the co-op, and moves the chain's clock to the start of voting. The playground must be open.
+    /// Creates the co-op, and moves the chain's clock to the start of voting.
     ///
     /// # Errors
     /// Fails if the host fails.
-    pub async fn create(host: &'h dyn Host, pages: &Pages) -> StoryResult<Self> {
+    pub async fn create(host: &'h dyn Host, visits: DemoVisits) -> StoryResult<Self> {
         let narrator = Narrator::begin(host, &Silent).await?;
         let coop = Coop::create(&narrator, "Orchard Housing Co-op", &MEMBERS, TELLERS).await?;
         Ok(Self {
             election: open(&coop).await?,
             coop,
-            visits: pages.receive_demo_visits(),
+            visits,
             visitors: 0,
         })
     }

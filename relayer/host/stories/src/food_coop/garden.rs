@@ -5,13 +5,12 @@ use std::time::Duration;
 use folkmoot_api::action::ActionKind;
 use folkmoot_api::charter::{CharterSpec, Refer, Stage};
 use folkmoot_api::limits::MAX_BARRED;
-use folkmoot_pages::{DemoRepeat, DemoTasks, DemoVisits, Pages};
 use folkmoot_rules::{ProposalId, ReviewMode, Rule, Seconds, Status};
+use folkmoot_runtime::demo::{DemoRepeat, DemoRepeats, DemoTasks, DemoVisits};
 use folkmoot_services::books::{Payee, PaymentRequest};
 use folkmoot_services::oversight::add_review;
 use futures::future::try_join;
 use secrecy::ExposeSecret;
-use tokio::sync::mpsc;
 
 use super::coop::{Coop, described};
 use super::script::{
@@ -37,7 +36,7 @@ pub(crate) struct Garden<'h> {
     host: &'h dyn Host,
     team: Coop<'h>,
     funders: Coop<'h>,
-    repeats: mpsc::Receiver<DemoRepeat>,
+    repeats: DemoRepeats,
     /// The latest payment. Visitors share it, because only five reviews can be open at a time.
     payment: Option<Proposal<'h>>,
     payments: usize,
@@ -53,9 +52,13 @@ pub(super) enum Job {
 }
 
 impl<'h> Garden<'h> {
-    /// Creates both groups, and puts a payment under review. The playground must be open.
-    pub(crate) async fn create(host: &'h dyn Host, pages: Pages) -> StoryResult<Self> {
-        let mut garden = Self::found(host, &Site(pages)).await?;
+    /// Creates both groups, and puts a payment under review.
+    pub(crate) async fn create(
+        host: &'h dyn Host,
+        site: &Site,
+        repeats: DemoRepeats,
+    ) -> StoryResult<Self> {
+        let mut garden = Self::found(host, site, repeats).await?;
         garden.ensure_payment().await?;
         Ok(garden)
     }
@@ -78,7 +81,11 @@ impl<'h> Garden<'h> {
     }
 
     /// Creates both groups, which agree on oversight.
-    pub(super) async fn found(host: &'h dyn Host, site: &Site) -> StoryResult<Self> {
+    pub(super) async fn found(
+        host: &'h dyn Host,
+        site: &Site,
+        repeats: DemoRepeats,
+    ) -> StoryResult<Self> {
         let guests = &MEMBERS[MEMBERS.len() - GUESTS..];
         let names = [&OTHER_FUNDERS[..], guests].concat();
         let (team, funders) = try_join(
@@ -117,7 +124,7 @@ impl<'h> Garden<'h> {
             host,
             team,
             funders,
-            repeats: site.0.receive_demo_repeats(),
+            repeats,
             payment: None,
             payments: 0,
             seen: oversee.id,
@@ -175,7 +182,7 @@ impl<'h> Garden<'h> {
         let guest = self
             .funders
             .member(OTHER_FUNDERS.len() + visitor % GUESTS)?;
-        self.team.site.0.set_demo_tasks(guest.wallet().key(), tasks);
+        self.team.site.assign(guest.wallet().key(), tasks);
         let key = Account::secret(&guest.name, &self.host.setting().edition);
         Ok(key.context("creating a key")?.expose_secret().to_owned())
     }
@@ -202,9 +209,9 @@ impl<'h> Garden<'h> {
 
     async fn repeat(&mut self, wallet: &str) -> StoryResult<()> {
         let payment = self.ensure_payment().await?;
-        let pages = &self.team.site.0;
-        if let Some(tasks) = pages.demo_tasks(wallet) {
-            pages.set_demo_tasks(wallet, DemoTasks { payment, ..tasks });
+        let site = &self.team.site;
+        if let Some(tasks) = site.tasks_of(wallet) {
+            site.assign(wallet, DemoTasks { payment, ..tasks });
         }
         Ok(())
     }

@@ -11,8 +11,8 @@ pub(crate) mod narration;
 pub(crate) mod script;
 pub(crate) mod site;
 
-use folkmoot_pages::{DemoTask, DemoVisits, Pages};
 use folkmoot_rules::{ProposalId, Seconds, Status};
+use folkmoot_runtime::demo::{DemoRepeats, DemoTask, DemoVisits};
 use folkmoot_services::books::{self, PaymentRequest};
 use futures::future::try_join3;
 
@@ -23,7 +23,7 @@ use self::script::{
     BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, FITTERS, GUESTS, HISTORY, JOINT, Motion,
     OwnMotion, Payee, RIVERSIDE_VOTES, TREASURER,
 };
-use self::site::{Site, cents};
+use self::site::{Site, attempt, cents};
 use crate::client::proposal::Proposal;
 use crate::error::{Context, StoryResult, broken};
 use crate::host::{Host, advance_to};
@@ -52,20 +52,25 @@ pub(crate) struct FoodCoop<'h> {
 
 impl<'h> FoodCoop<'h> {
     /// Creates the co-op and about seven weeks of its history, moving the chain's clock. The history ends at the Unix
-    /// time `today`, or later if the chain's clock is already too far ahead. The playground must be open.
+    /// time `today`, or later if the chain's clock is already too far ahead.
     ///
     /// # Errors
     /// Fails if the host fails, or a vote has an unexpected outcome.
-    pub async fn create(host: &'h dyn Host, pages: Pages, today: u64) -> StoryResult<Self> {
+    pub async fn create(
+        host: &'h dyn Host,
+        site: Site,
+        visits: DemoVisits,
+        repeats: DemoRepeats,
+        today: u64,
+    ) -> StoryResult<Self> {
         let span = INTERVAL.0 * (HISTORY.len() as u64 + 1) + PAYMENT_AGE.0;
         advance_to(host, today.saturating_sub(span)).await?;
         let start = host.now().await.context("reading the time")?;
-        let site = Site(pages);
         let mut coop = Self {
             valley: Valley::create(host, &site).await?,
-            garden: Garden::found(host, &site).await?,
+            garden: Garden::found(host, &site, repeats).await?,
             host,
-            visits: site.0.receive_demo_visits(),
+            visits,
             site,
             visitors: 0,
             payment: None,
@@ -126,14 +131,14 @@ impl<'h> FoodCoop<'h> {
 
     /// Gives a visitor another joint decision, if hers has closed.
     async fn renew_joint_vote(&mut self, wallet: &str) -> StoryResult<()> {
-        let Some(mut tasks) = self.site.0.demo_tasks(wallet) else {
+        let Some(mut tasks) = self.site.tasks_of(wallet) else {
             return Ok(());
         };
         let riverside = &self.valley.riverside.group;
         let current = (tasks.joint_vote.as_ref()).map(|(_, id)| riverside.proposal(*id));
         if !is_open(current.as_ref()).await? {
             tasks.joint_vote = Some(self.take_joint_vote().await?);
-            self.site.0.set_demo_tasks(wallet, tasks);
+            self.site.assign(wallet, tasks);
         }
         Ok(())
     }
@@ -259,12 +264,11 @@ impl<'h> FoodCoop<'h> {
         for (author, text) in discussion {
             at = BETWEEN_COMMENTS.after(at).min(now);
             let (group, author) = (&proposal.group, self.valley.riverside.member(*author)?);
-            self.site
-                .0
-                .add_demo_comment(&group.address, proposal.id, &author.wallet(), at, text)
-                .await
-                .map_err(|refusal| broken(format!("{refusal:?}")))
-                .context("posting a comment")?;
+            let posted = self
+                .site
+                .comment(&group.address, proposal.id, author, at, text)
+                .await;
+            attempt("posting a comment", posted)?;
         }
         Ok(())
     }

@@ -1,13 +1,19 @@
 //! Keeps the co-ops' names, texts and books on the site, through the services that the web app uses.
 
+use std::sync::Arc;
+
 use folkmoot_api::books::Entry;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_pages::{DemoMember, Pages};
+use folkmoot_rules::ProposalId;
+use folkmoot_runtime::Visit;
+use folkmoot_runtime::demo::DemoTasks;
 use folkmoot_services::Error;
 use folkmoot_services::books::{self, NewIncome, PaymentRequest};
+use folkmoot_services::discussion::comments;
 use folkmoot_services::register::{Privacy, PrivateText, Profile, add_texts};
 use folkmoot_services::seal::seal;
 use folkmoot_services::secret::random_token;
+use folkmoot_words::Words;
 
 use crate::client::group::Group;
 use crate::error::{Context, StoryResult, broken};
@@ -24,24 +30,49 @@ pub(crate) fn attempt<T>(what: &str, result: Result<T, Error>) -> StoryResult<T>
 }
 
 #[derive(Clone)]
-pub(crate) struct Site(pub(crate) Pages);
+pub(crate) struct Site(pub(crate) Arc<folkmoot_runtime::Site>);
 
 impl Site {
-    /// Waits until the site has read the latest block.
-    pub(crate) async fn sign_in(
+    async fn visit(&self, person: &Person) -> Result<Visit, Error> {
+        self.0.visit(person.wallet().key(), &Words::default()).await
+    }
+
+    pub(crate) fn tasks_of(&self, wallet: &str) -> Option<DemoTasks> {
+        self.0.demo.as_ref()?.tasks_of(wallet)
+    }
+
+    /// Shows these tasks to a visitor.
+    pub(crate) fn assign(&self, wallet: &str, tasks: DemoTasks) {
+        if let Some(demo) = &self.0.demo {
+            demo.assign(wallet, tasks);
+        }
+    }
+
+    /// Adds a comment to a proposal's discussion, as if `author` had posted it at the Unix time `at`.
+    pub(crate) async fn comment(
         &self,
-        person: &Person,
-        group: &Group<'_>,
-    ) -> StoryResult<DemoMember> {
+        group: &str,
+        proposal: ProposalId,
+        author: &Person,
+        at: u64,
+        text: &str,
+    ) -> Result<(), Error> {
+        let (model, author) = (Arc::clone(&self.0.model.borrow()), author.wallet());
+        let group = model
+            .group(group)
+            .ok_or(Error::missing("group-not-followed"))?;
+        comments::add_for_demo(&self.0.db, &model, group, proposal, author.key(), at, text).await?;
+        Ok(())
+    }
+
+    /// Waits until the site has read the latest block.
+    pub(crate) async fn sign_in(&self, person: &Person, group: &Group<'_>) -> StoryResult<Visit> {
         group
             .host
             .settle()
             .await
             .context("waiting for the server")?;
-        attempt(
-            "signing in",
-            self.0.demo_member(person.wallet().key()).await,
-        )
+        attempt("signing in", self.visit(person).await)
     }
 
     /// Makes a new group members-only, with books and these private names.
@@ -58,8 +89,8 @@ impl Site {
             ..Profile::default()
         };
         let storing = async {
-            let member = self.0.demo_member(founder.wallet().key()).await?;
-            let cx = member.services();
+            let member = self.visit(founder).await?;
+            let cx = member.context();
             let mut transaction = cx.db.begin_write().await?;
             profile.create(transaction.connection()).await?;
             add_texts(transaction.connection(), &group.address, names, cx.now()).await?;
@@ -77,7 +108,7 @@ impl Site {
         mut message: ExecuteMsg,
     ) -> StoryResult<()> {
         let member = self.sign_in(person, group).await?;
-        let cx = member.services();
+        let cx = member.context();
         let sealing = async { seal(cx, cx.group(&group.address)?, &mut message).await };
         attempt("storing private texts", sealing.await)?;
         let sent = group.call(person.own_account()?, message).await;
@@ -93,7 +124,7 @@ impl Site {
         request: PaymentRequest,
     ) -> StoryResult<ExecuteMsg> {
         let member = self.sign_in(person, group).await?;
-        let cx = member.services();
+        let cx = member.context();
         let requesting =
             async { books::request_payment(cx, cx.group(&group.address)?, request).await };
         Ok(attempt("requesting a payment", requesting.await)?.message)
@@ -108,7 +139,7 @@ impl Site {
         euros: u64,
     ) -> StoryResult<Entry> {
         let member = self.sign_in(treasurer, group).await?;
-        let cx = member.services();
+        let cx = member.context();
         let income = NewIncome {
             amount: cents(euros),
             description: description.to_owned(),
@@ -126,7 +157,7 @@ impl Site {
     /// Marks all of a group's approved payments as paid.
     pub(crate) async fn pay_all(&self, treasurer: &Person, group: &Group<'_>) -> StoryResult<()> {
         let member = self.sign_in(treasurer, group).await?;
-        let cx = member.services();
+        let cx = member.context();
         let paying = async {
             let group = cx.group(&group.address)?;
             for payment in books::status(cx, group).await?.to_pay {

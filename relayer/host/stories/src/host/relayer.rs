@@ -9,9 +9,11 @@ use folkmoot_chain::keystore::{KeyKind, KeyName, KeySource, Keystore};
 use folkmoot_chain::{LocalSigner, Signer, http};
 use folkmoot_daemon::config::{Commons, Config, Fees, Provider, Secret, Site};
 use folkmoot_daemon::relay::{self, Relay, Signers};
-use folkmoot_pages::{ANYBODY, Pages};
 use folkmoot_protocol::intake::{Problem, Receipt, ReceiptState, Submitted};
 use folkmoot_rules::ProposalId;
+use folkmoot_runtime::ChainEndpoints;
+use folkmoot_runtime::demo::{Demo, DemoRequests};
+use folkmoot_services::founding::links::ANYBODY;
 use rand::RngCore;
 use rand::rngs::OsRng;
 use secrecy::SecretString;
@@ -39,6 +41,7 @@ pub(super) struct Relayer {
     /// `None` while the relayer is stopped.
     running: Option<Relay>,
     carrier: Option<LocalSigner>,
+    demo: Option<Arc<Demo>>,
     groups: Vec<(String, KeyName)>,
     edition: String,
     pub(super) services: Services,
@@ -88,6 +91,7 @@ impl Relayer {
             http: http(HTTP_TIMEOUT).map_err(broken)?,
             running: None,
             carrier: None,
+            demo: None,
             groups: vec![],
             edition: setting.edition.clone(),
             services: Services::default(),
@@ -99,7 +103,7 @@ impl Relayer {
 
     /// Returns the API's URL, or `None` while the relayer is stopped.
     pub(super) fn api_url(&self) -> Option<String> {
-        self.running.as_ref().map(Relay::api_url)
+        self.running.as_ref().map(|relay| relay.api_url())
     }
 
     /// Takes effect at the next restart.
@@ -123,12 +127,11 @@ impl Relayer {
         for (group, key) in &self.groups {
             signers = signers.with_group(group, Arc::new(self.load(key)?));
         }
-        let started = relay::start(
-            &self.config,
-            signers,
-            relay::Environment::new(Arc::new(SystemClock)),
-        )
-        .await;
+        let environment = relay::Environment {
+            demo: self.demo.clone(),
+            ..relay::Environment::new(Arc::new(SystemClock))
+        };
+        let started = relay::start(&self.config, signers, environment).await;
         self.running = Some(started.map_err(broken)?);
         Ok(())
     }
@@ -173,29 +176,32 @@ impl Relayer {
         }
     }
 
-    /// Restarts the relayer with the web app. If there is a `carrier` account to pay the fees, anyone may create
-    /// groups, and each coin is shown as a euro unless the story has already set a currency.
+    /// Restarts the relayer with the web app. If there is a `carrier` account to pay the fees, the site is a demo in which
+    /// anyone may create groups, and each coin is shown as a euro unless the story has already set a currency.
     pub(super) async fn open_pages(
         &mut self,
         carrier: Option<LocalSigner>,
         code_id: u64,
         denom: &str,
-    ) -> Result<Pages, HostError> {
+        node: &str,
+    ) -> Result<(Arc<folkmoot_runtime::Site>, Option<DemoRequests>), HostError> {
         let site = self.config.pages.get_or_insert_default();
         if carrier.is_some() {
+            self.config.endpoints = Some(ChainEndpoints::new(node, node));
             (site.code_id, site.founders) = (Some(code_id), vec![ANYBODY.to_owned()]);
             if site.denominations.is_empty() {
                 site.denominations
                     .push(format!("{denom}:0:EUR").parse().map_err(broken)?);
             }
         }
-        self.carrier = carrier;
+        let (demo, requests) = carrier.is_some().then(Demo::new).unzip();
+        (self.carrier, self.demo) = (carrier, demo);
         self.restart().await?;
-        self.running
-            .as_ref()
-            .and_then(Relay::pages)
-            .cloned()
-            .ok_or_else(|| broken("the web app did not start"))
+        let site = self.running.as_ref().and_then(Relay::site).cloned();
+        Ok((
+            site.ok_or_else(|| broken("the web app did not start"))?,
+            requests,
+        ))
     }
 
     /// Restarts the relayer with the commons server for a network. Each coin is shown as a cent.

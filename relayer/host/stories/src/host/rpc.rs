@@ -21,6 +21,8 @@ use folkmoot_embedded::{BALLOT_BOX_WASM, uploadable_codes};
 use folkmoot_founding::StandardBox;
 use folkmoot_localnet::{Config, Handle, spawn};
 use folkmoot_rules::{ProposalId, Seconds};
+use folkmoot_runtime::Site;
+use folkmoot_runtime::demo::DemoRequests;
 use prost::{Message as _, Name};
 use serde_json::Value;
 use tokio::sync::Mutex;
@@ -154,11 +156,12 @@ impl Rpc {
         self.relayer.lock().await.hub()
     }
 
-    /// Starts the web app, which shows everything that has happened so far.
+    /// Starts the web app, which shows everything that has happened so far. On the built-in chain it is a demo, whose
+    /// requests the caller must answer.
     ///
     /// # Errors
     /// Fails if the relayer can't be restarted with the web app.
-    pub async fn open_pages(&self) -> Result<folkmoot_pages::Pages, HostError> {
+    pub async fn open_pages(&self) -> Result<(Arc<Site>, Option<DemoRequests>), HostError> {
         let mut carrier = None;
         // On any other chain, letting visitors create groups would cost real coins.
         if self.chain.is_some() {
@@ -176,7 +179,12 @@ impl Rpc {
         self.relayer
             .lock()
             .await
-            .open_pages(carrier, self.setting.code_id, &self.setting.denom)
+            .open_pages(
+                carrier,
+                self.setting.code_id,
+                &self.setting.denom,
+                self.node_url(),
+            )
             .await
     }
 

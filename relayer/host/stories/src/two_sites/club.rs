@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use folkmoot_pages::{DemoMember, Pages, Refusal};
 use folkmoot_rules::Rule;
+use folkmoot_runtime::{OperationError, Visit};
 
 use crate::charters::{INTERNAL, simple, upstream};
 use crate::client::group::Group;
@@ -63,14 +63,13 @@ pub(super) struct Club<'h> {
 impl<'h> Club<'h> {
     pub(super) async fn found(
         host: &'h dyn Host,
-        pages: &Pages,
+        site: &Site,
         script: &'static Script,
         reporter: &'h dyn Reporter,
     ) -> StoryResult<Self> {
         let narrator = Narrator::begin(host, reporter).await?;
         let charter = upstream(simple(Rule::majority(), INTERNAL), Rule::majority());
-        let site = Site(pages.clone());
-        let coop = Coop::create(host, &site, script.name, charter, script.members).await?;
+        let coop = Coop::create(host, site, script.name, charter, script.members).await?;
         coop.earn("Opening balance", SAVINGS).await?;
         let club = Self {
             coop,
@@ -81,7 +80,7 @@ impl<'h> Club<'h> {
             "{} has {} members, and keeps its own books at {}, on the chain {}.",
             script.name,
             script.members.len(),
-            pages.url(),
+            site.0.url(),
             host.setting().chain_id
         );
         club.tell("group_founded", told).await?;
@@ -97,7 +96,7 @@ impl<'h> Club<'h> {
     }
 
     /// Returns the leader's view of the club's site.
-    pub(super) async fn leader(&self) -> StoryResult<DemoMember> {
+    pub(super) async fn leader(&self) -> StoryResult<Visit> {
         let leader = self.coop.member(0)?;
         self.coop.site.sign_in(leader, self.group()).await
     }
@@ -131,7 +130,7 @@ impl<'h> Club<'h> {
     }
 }
 
-pub(super) fn done<T>(what: &str, result: Result<T, Refusal>) -> StoryResult<T> {
-    let result = result.map_err(|refusal| broken(format!("{refusal:?}")));
+pub(super) fn done<T>(what: &str, result: Result<T, OperationError>) -> StoryResult<T> {
+    let result = result.map_err(|error| broken(format!("{error:?}")));
     result.context(what)
 }

@@ -168,7 +168,7 @@ async fn pay(venture: &Venture<'_, '_>) -> StoryResult<()> {
     };
     club.narrator.tell_in(committee, paid).await?;
     let leader = club.leader().await?;
-    let cx = leader.services();
+    let cx = leader.context();
     let reading = async { books::status(cx, cx.group(&committee.address)?).await };
     let status = attempt("reading the joint books", reading.await)?;
     let left = club.script.share + venture.swimmers.script.share - PRICE;

@@ -6,11 +6,12 @@ mod club;
 mod deciding;
 mod pairing;
 
-use folkmoot_pages::{DemoVisits, Pages, PlaygroundCommands};
+use folkmoot_runtime::demo::DemoRequests;
 use secrecy::ExposeSecret;
 
 use self::club::{Club, OUTDOORS, SWIMMERS, Script};
-use crate::error::{Context, HostError, StoryResult};
+use crate::error::{Context, HostError, StoryResult, broken};
+use crate::food_coop::site::Site;
 use crate::host::rpc::Rpc;
 use crate::host::{Account, Host};
 use crate::narration::step::Reporter;
@@ -46,10 +47,8 @@ async fn play_on_new_sites(reporter: &dyn Reporter) -> StoryResult<()> {
 pub struct DemoSite {
     /// The chain and its relayer.
     pub host: Rpc,
-    /// The web app.
-    pub pages: Pages,
-    commands: PlaygroundCommands,
-    visits: DemoVisits,
+    site: Site,
+    requests: DemoRequests,
     script: &'static Script,
 }
 
@@ -96,14 +95,18 @@ impl TwoSites {
 
 impl DemoSite {
     async fn open(host: Rpc, script: &'static Script) -> Result<Self, HostError> {
-        let pages = host.open_pages().await?;
+        let (site, requests) = host.open_pages().await?;
         Ok(Self {
-            commands: pages.open_playground(host.node_url()),
-            visits: pages.receive_demo_visits(),
+            requests: requests.ok_or_else(|| broken("the site is not a demo"))?,
+            site: Site(site),
             host,
-            pages,
             script,
         })
+    }
+
+    /// Returns the address of the web app.
+    pub fn url(&self) -> &str {
+        self.site.0.url()
     }
 
     /// Returns the name of the site's club.
@@ -112,14 +115,18 @@ impl DemoSite {
     }
 
     async fn club<'h>(&'h self, reporter: &'h dyn Reporter) -> StoryResult<Club<'h>> {
-        Club::found(&self.host, &self.pages, self.script, reporter).await
+        Club::found(&self.host, &self.site, self.script, reporter).await
     }
 
     async fn serve(self) {
         let Self {
             host,
-            commands,
-            mut visits,
+            requests:
+                DemoRequests {
+                    commands,
+                    mut visits,
+                    ..
+                },
             script,
             ..
         } = self;

@@ -96,9 +96,9 @@ async fn invite(outdoors: &Club<'_>, swimmers: &Club<'_>) -> StoryResult<(String
         sharing: None,
     };
     let leader = outdoors.leader().await?;
-    let cx = leader.services();
+    let cx = leader.context();
     let group = attempt("finding the club", cx.group(&outdoors.group().address))?;
-    let started = ventures::start(cx, leader.site(), group, terms, None).await;
+    let started = ventures::start(cx, &*leader.site, group, terms, None).await;
     let Issued { plan, mut links } = done("planning the venture", started)?;
     let told = format!(
         "{} plans the {COMMITTEE}, with {} from her club and {} from {}, and sends {} a link.",
@@ -116,20 +116,20 @@ async fn invite(outdoors: &Club<'_>, swimmers: &Club<'_>) -> StoryResult<(String
 /// Returns the ID of the club's copy of the plan.
 async fn answer(club: &Club<'_>, link: &str) -> StoryResult<String> {
     let leader = club.leader().await?;
-    let cx = leader.services();
-    let opened = ventures::open_link(cx, leader.site(), link).await;
+    let cx = leader.context();
+    let opened = ventures::open_link(cx, &*leader.site, link).await;
     let secret = done("opening the link", opened)?;
     let has_terms = async || Ok(ventures::invitation(cx, &secret).await.ok());
     club.wait_for("invitation", has_terms).await?;
     let group = attempt("finding the club", cx.group(&club.group().address))?;
-    let accepted = ventures::accept(cx, leader.site(), group, &secret).await;
+    let accepted = ventures::accept(cx, &*leader.site, group, &secret).await;
     Ok(done("answering the link", accepted)?.id)
 }
 
 async fn wait_until_ready(club: &Club<'_>, id: &str, number: usize) -> StoryResult<Plan> {
     let find = async || {
         let leader = club.leader().await?;
-        let cx = leader.services();
+        let cx = leader.context();
         let plan = attempt("reading the plan", ventures::plan(cx, id).await)?;
         let has_venture = plan.original.is_some() || plan.venture_in(cx.chain).is_some();
         let is_ready = has_venture && Progress::of(&plan, cx.chain).can_propose(number);
@@ -140,9 +140,9 @@ async fn wait_until_ready(club: &Club<'_>, id: &str, number: usize) -> StoryResu
 
 async fn join(club: &Club<'_>, plan: &Plan) -> StoryResult<()> {
     let leader = club.leader().await?;
-    let cx = leader.services();
+    let cx = leader.context();
     let group = attempt("finding the club", cx.group(&club.group().address))?;
-    let prepared = ventures::proposal(cx, leader.site(), group, &plan.id, None).await;
+    let prepared = ventures::proposal(cx, &*leader.site, group, &plan.id, None).await;
     let spec = done("preparing the decision to join", prepared)?;
     let proposal = club.coop.propose(0, spec, club.script.on_joining).await?;
     let settled = club.group().host.settle().await;

@@ -82,7 +82,7 @@ pub(crate) async fn name_ballot_box(
             && bylaws.ballot_box.is_empty()
         {
             req.services().wallet()?;
-            bylaws.ballot_box = req.site.intake.ballot_box().await?;
+            bylaws.ballot_box = Box::pin(req.site.boxes.ensure()).await?;
         }
     }
     Ok(())

@@ -1,6 +1,6 @@
 //! A board whose bills any two directors approve, and a proposer who votes with the same signature.
 
-use folkmoot_pages::ANYBODY;
+use folkmoot_services::founding::links::ANYBODY;
 use harness::world::World;
 use serde_json::json;
 

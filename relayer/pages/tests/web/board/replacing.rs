@@ -1,6 +1,6 @@
 //! Members replace their board through the forms, also where release 0.1.2 had left them unable to.
 
-use folkmoot_pages::ANYBODY;
+use folkmoot_services::founding::links::ANYBODY;
 use harness::world::World;
 
 use super::{KIM, LUIS, MAYA, PRIYA, Shop, WES, rules, send_filled_in};

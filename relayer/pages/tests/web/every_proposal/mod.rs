@@ -8,6 +8,8 @@ pub(super) mod form;
 mod scene;
 mod votes;
 
+use folkmoot_services::founding::links::ANYBODY;
+
 use self::scene::Scene;
 use crate::venture::{Venture, at};
 
@@ -17,7 +19,7 @@ const ROWERS: &[&str] = &["Ria", "Rob", "Roy"];
 
 #[tokio::test]
 async fn in_a_single_group() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (club, _) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
     let scene = Scene::new(site, &club, "Hana", &[(&club, HIKERS)]).await;
     let expected = [
@@ -58,7 +60,7 @@ async fn in_a_single_group() {
 
 #[tokio::test]
 async fn a_plain_group_adopts_the_rules_that_a_new_one_starts_with() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (club, _) = site
         .found_plain_group("Hikers", "association", harness::club::HIKERS)
         .await;
@@ -151,7 +153,7 @@ async fn among_funders() {
 #[tokio::test]
 #[ignore = "slow: `.ci/full thorough` runs it"]
 async fn in_a_committee() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let (club, mut members) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
     let fields = [
         ("name", "Trails"),

@@ -1,5 +1,6 @@
 //! Existing groups that become a federation by a decision.
 
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::valley::assert_refused;
@@ -42,7 +43,7 @@ async fn both_agree(site: &Venture, clubs: &mut [(String, [Browser; 3])]) {
 
 #[tokio::test]
 async fn a_joint_group_without_books_or_people_gets_a_treasurer_and_dues() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let mut clubs = Vec::new();
     for (name, people) in [
         ("Mill", ["Mia", "Max", "Mo"]),

@@ -1,5 +1,6 @@
 //! The wizard's questions about a federation's co-ops: which rows vote, and with how many votes.
 
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::groups::has_passed;
@@ -11,7 +12,7 @@ use crate::{Browser, between};
 
 /// Returns the founder's browser on the review of a list.
 async fn review(list: &str) -> (Venture, Browser) {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let mut fern = site.signed_in("Fern").await;
     fern.open("/found/group").await;
     let group = [

@@ -1,5 +1,7 @@
 //! What a federation's founder and its invitees are told.
 
+use folkmoot_services::founding::links::ANYBODY;
+
 use super::valley::row_question;
 use crate::between;
 use crate::joining::link_in;
@@ -13,7 +15,7 @@ Bakery;fern@example.org;";
 
 #[tokio::test]
 async fn a_founder_keeps_her_coops_row_and_is_invited_as_its_delegate() {
-    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let site = Venture::empty(vec![ANYBODY.to_owned()]).await;
     let mut fern = site.signed_in("Fern").await;
     let tess = row_question("Tess");
     let fields = |stage, button| {

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::sync::Mutex;
 
 use folkmoot_database::internal::{STATEMENT_LOG, log_statements};
-use folkmoot_pages::ANYBODY;
+use folkmoot_services::founding::links::ANYBODY;
 use tracing::field::Field;
 use tracing::span::{Attributes, Id, Record};
 use tracing::{Event, Metadata, Subscriber};
@@ -96,7 +96,7 @@ async fn home_and_each_further_subscriber_stay_within_their_budgets() {
         .send("post", &[("words", "I like it")])
         .await;
     site.club.mail().await;
-    let pages = site.club.relay.pages().unwrap();
+    let pages = site.club.relay.site().unwrap();
 
     let home = count("Home", async || {
         members[3].open("/").await.shows(200, "Pay your dues");

@@ -1,6 +1,6 @@
 //! Counts the subscribers and the lists that a round of mail checks after each everyday event.
 
-use folkmoot_pages::ANYBODY;
+use folkmoot_services::founding::links::ANYBODY;
 use serde_json::json;
 
 use super::super::books::form;
@@ -46,8 +46,8 @@ impl Story {
     }
 
     fn totals(&self) -> (u64, u64) {
-        let pages = self.site.club.relay.pages().unwrap();
-        (pages.mail_visits(), pages.mail_list_visits())
+        let pages = self.site.club.relay.site().unwrap();
+        (pages.mailer.visits(), pages.mailer.list_visits())
     }
 
     async fn round(&self) -> Visits {

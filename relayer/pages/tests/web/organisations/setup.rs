@@ -1,5 +1,7 @@
 //! Founds an organisation with the wizard and its rules editor, and holds its votes.
 
+use folkmoot_services::founding::links::ANYBODY;
+
 use crate::rules_editor::{Answers, edit, press, save_bylaws};
 use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
@@ -20,7 +22,7 @@ impl Organisation {
         offices: &[&str],
         forms: &[(&str, Answers<'_>)],
     ) -> Self {
-        let site = Box::pin(Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()])).await;
+        let site = Box::pin(Venture::empty(vec![ANYBODY.to_owned()])).await;
         let mut list = "Name;Email;Office;Term ends".to_owned();
         for (name, office) in PEOPLE.iter().zip(offices) {
             list += &format!("\n{name};{}@example.org;{office}", name.to_lowercase());

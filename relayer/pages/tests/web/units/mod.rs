@@ -12,5 +12,4 @@ mod mail_greeting;
 mod mail_subject;
 mod prose;
 mod renderer;
-mod short_code;
 mod user_agent;

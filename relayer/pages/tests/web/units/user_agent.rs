@@ -1,6 +1,6 @@
 //! Recognising a browser and its system.
 
-use folkmoot_pages::internal::UserAgent;
+use folkmoot_runtime::UserAgent;
 
 #[test]
 fn a_browser_is_not_mistaken_for_its_ancestors() {

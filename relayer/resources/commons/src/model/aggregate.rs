@@ -219,6 +219,13 @@ impl Aggregate {
 }
 
 impl Head {
+    /// Returns each approved payment with the proof of its approval.
+    pub fn paid_with_proofs(&self) -> impl Iterator<Item = (&Payment, &Proof)> {
+        let proofs = self.proofs.iter();
+        let of_payments = proofs.filter(|proof| proof.document_version.is_none());
+        self.paid.iter().zip(of_payments)
+    }
+
     /// Returns the payments that treasuries still have to make.
     pub fn owed(&self) -> &[Payment] {
         self.motion.as_ref().map_or(&[], |motion| &motion.payments)

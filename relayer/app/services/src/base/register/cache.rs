@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::ops::Deref;
 use std::sync::atomic::{AtomicI64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
@@ -96,7 +96,7 @@ pub struct Registers {
     /// A suspended group is hidden like a members-only one.
     pub restrictions: Restrictions,
     /// Set if `folkmoot serve` runs the site. The web app restarts when they change.
-    pub addresses: OnceLock<Addresses>,
+    pub addresses: Option<Addresses>,
     profiles: Mutex<Profiles>,
     sum_of_versions: AtomicI64,
     last_refresh: LastRefresh,
@@ -142,6 +142,14 @@ fn insert<K: Eq + Hash, V>(cache: &Mutex<LinkedHashMap<K, V>>, capacity: usize, 
 }
 
 impl Registers {
+    pub fn new(restrictions: Restrictions, addresses: Option<Addresses>) -> Self {
+        Self {
+            restrictions,
+            addresses,
+            ..Self::default()
+        }
+    }
+
     pub fn profiles(&self) -> Arc<BTreeMap<String, Profile>> {
         lock(&self.profiles).effective()
     }

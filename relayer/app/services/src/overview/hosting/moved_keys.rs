@@ -68,13 +68,13 @@ fn can_sign(seat: &SeatView, moved: &HashSet<String>) -> bool {
 }
 
 fn current_move(cx: Context<'_>) -> Option<&Addresses> {
-    let addresses = cx.registers.addresses.get()?;
+    let addresses = cx.registers.addresses.as_ref()?;
     addresses.is_moving().then_some(addresses)
 }
 
 /// Returns the addresses of a site that has had another, even if the host has ended that one.
 fn changed_addresses(cx: Context<'_>) -> Option<&Addresses> {
-    let addresses = cx.registers.addresses.get()?;
+    let addresses = cx.registers.addresses.as_ref()?;
     (addresses.is_moving() || !addresses.ended.is_empty()).then_some(addresses)
 }
 

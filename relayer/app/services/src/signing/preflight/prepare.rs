@@ -26,9 +26,8 @@ use crate::signing::seal::{conceal, require_sealed, texts_for};
 pub const WOULD_BE_REFUSED: &str = "would-be-refused";
 
 pub struct Relayer<'a> {
-    pub service: Box<dyn Service + 'a>,
-    /// Without a node, nothing is simulated.
-    pub node: Option<&'a Client>,
+    pub service: &'a dyn Service,
+    pub node: &'a Client,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -93,10 +92,7 @@ pub async fn check_sealed(
         .group_order_form(group.address(), &request)
         .await?;
     let order = form.unsigned_order(request);
-    let verdict = match relayer.node {
-        Some(client) => simulate(client, group.address(), wallet, &order).await,
-        None => Verdict::Unchecked,
-    };
+    let verdict = simulate(relayer.node, group.address(), wallet, &order).await;
     let warnings = match verdict {
         Verdict::Refused(log) if needs_upgrade(&log) => {
             return Err(Error::conflict("would-need-upgrade").into());

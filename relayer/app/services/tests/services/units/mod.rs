@@ -10,5 +10,6 @@ mod query;
 mod register_cache;
 mod register_layers;
 mod rule_edits;
+mod short_code;
 mod summary_day;
 mod tokens;

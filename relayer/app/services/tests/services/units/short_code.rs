@@ -1,7 +1,7 @@
 //! The code that identifies a new key.
 
 use folkmoot_api::wallet::Wallet;
-use folkmoot_pages::internal::{normalised, short_code};
+use folkmoot_services::short_code::{normalised, short_code};
 
 #[test]
 fn a_code_is_read_however_it_was_written_down() {

@@ -85,7 +85,7 @@ impl Accounts {
         let cosmos = keys.iter().filter(|key| key.kind == KeyKind::Cosmos);
         let address = |key| address_of(key, &config.prefix).ok();
         Self {
-            signers: opened.and_then(|store| Signers::of_keystore(config, &store).ok()),
+            signers: opened.and_then(|store| config.signers(&store).ok()),
             of_keys: cosmos
                 .filter_map(|key| Some((key.name.clone(), address(key)?)))
                 .collect(),

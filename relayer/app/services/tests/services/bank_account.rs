@@ -1,6 +1,5 @@
 //! Nobody redirects the money that a club is owed alone, or without notice.
 
-use folkmoot_chain::clock::Uptime;
 use folkmoot_rules::Choice;
 use folkmoot_services::books::bank_account::{self, BankAccounts};
 use folkmoot_services::books::{self, DuesTerms, bank_details};
@@ -291,14 +290,7 @@ async fn an_outage_gives_members_the_lost_time_to_object() {
     club.site.wait(8 * DAY).await;
     let visit = club.site.visit("Hana").await;
     let cx = visit.context();
-    let outage = cx.now() - 5 * DAY..cx.now();
-    let uptime = Uptime {
-        outages: std::iter::once(outage).collect(),
-        ..Uptime::default()
-    };
-    cx.registers
-        .restrictions
-        .set_uptime(Box::new(move || uptime.clone()));
+    club.site.clock.set_outage(cx.now() - 5 * DAY..cx.now());
     assert_eq!(club.shown_after(3).await, "First");
     assert_eq!(club.shown_after(2).await, "Second");
 }
@@ -319,12 +311,7 @@ async fn an_outage_gives_a_member_the_lost_time_to_cancel_her_new_details() {
     club.site.wait(8 * DAY).await;
     let visit = club.site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club.address);
-    let uptime = Uptime {
-        outages: std::iter::once(cx.now() - 8 * DAY..cx.now()).collect(),
-        ..Uptime::default()
-    };
-    let restrictions = &cx.registers.restrictions;
-    restrictions.set_uptime(Box::new(move || uptime.clone()));
+    club.site.clock.set_outage(cx.now() - 8 * DAY..cx.now());
 
     let waiting = bank_details::own(cx, group).await.unwrap();
     assert_eq!(waiting.current.as_deref(), Some("Hana's bank"));

@@ -1,36 +1,44 @@
-//! A default site without its servers: the contracts, the relayer's engine, the journal and the database.
+//! A default site: the contracts, the relayer and its runtime, with a mail server.
 //!
 //! Start with [`DefaultSite::with_club`]. Call an operation with the context of a member's [visit](DefaultSite::visit), and
 //! have the member [sign](DefaultSite::sign) the message that it returns. Everybody uses a passkey, and is identified by name.
 //!
 //! The time starts on 1 January 2026, and each block adds a second. [`DefaultSite::wait`] and [`DefaultSite::wait_until`]
-//! move it for the contracts and the operations together. The engine's timers are stopped, so it never retries a failed job.
+//! move it for the contracts and the operations together. The relayer's timers are stopped, so it never retries a failed job,
+//! and sends mail only when a test calls `send_mail`.
 
+mod clock;
 mod founding;
 mod money;
-mod relayer;
 mod setup;
 mod signing;
-mod ventures;
 
-use folkmoot_database::Source;
+use std::num::NonZeroU32;
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_daemon::config::{self, Config};
+use folkmoot_daemon::relay::{Environment, Relay, start};
+use folkmoot_mail::Mail;
+use folkmoot_runtime::Site;
 use harness::club::NewClub;
 pub use harness::club::{HIKERS, SWIMMERS};
 use harness::keys::Passkey;
+use harness::mailbox::Mailbox;
 use harness::world::World;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use self::relayer::Relayer;
+use self::clock::ClockWithOutages;
 pub use self::setup::Setup;
-use crate::site::{Site, Visit};
-
-const ORIGIN: &str = "https://clubs.example.org";
+use crate::site::Visit;
 
 pub struct DefaultSite {
-    relayer: Relayer,
-    site: Site,
-    world: World,
+    pub relay: Relay,
+    pub clock: Arc<ClockWithOutages>,
+    pub world: World,
+    pub config: Config,
+    pub mailbox: Mailbox,
 }
 
 /// Reads an operation's input from JSON, as the REST API does. Optional fields can be left out.
@@ -50,12 +58,48 @@ impl DefaultSite {
     }
 
     async fn in_world(world: World) -> Self {
-        let database = Source::File(world.folder.path().join("services.db"));
+        let mailbox = Mailbox::open();
+        let config = Self::config(&world, &mailbox);
+        Self::start(world, config, mailbox).await
+    }
+
+    pub fn config(world: &World, mailbox: &Mailbox) -> Config {
+        let mut config = Config {
+            pages: Some(config::Site {
+                code_id: Some(1),
+                mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
+                ..config::Site::default()
+            }),
+            ..world.config("relay.db")
+        };
+        config.peers.own = "https://clubs.example.org".to_owned();
+        config.limits.max_acts_per_day = NonZeroU32::new(10_000).unwrap();
+        config
+    }
+
+    pub async fn start(world: World, config: Config, mailbox: Mailbox) -> Self {
+        let clock = Arc::new(ClockWithOutages::new(Arc::clone(&world.clock)));
+        let starting = start(
+            &config,
+            World::signers(&[]),
+            Environment::new(clock.clone()),
+        );
+        let relay = starting.await.unwrap();
+        relay.settle().await.unwrap();
+        let (site, stop) = (Arc::clone(relay.site().unwrap()), relay.stopper());
+        tokio::spawn(async move { stop.run_until_cancelled(index_new_groups(&site)).await });
         Self {
-            relayer: Relayer::start(&world).await,
-            site: Site::with_database(&world, &[], database).await,
+            relay,
+            clock,
             world,
+            config,
+            mailbox,
         }
+    }
+
+    /// Returns the site's runtime, which the operations on ventures take too.
+    pub fn host(&self) -> &Site {
+        self.relay.site().unwrap()
     }
 
     /// Returns a site with a club of the [`HIKERS`], and the club's address. Hana is its treasurer and secretary, and Hedy
@@ -80,20 +124,39 @@ impl DefaultSite {
     }
 
     /// Returns a signed-in person's view of the latest block. Visit again to see later blocks.
-    pub async fn visit(&self, name: &str) -> Visit<'_> {
-        self.site.visit(Some(&Passkey::of(name).key())).await
+    pub async fn visit(&self, name: &str) -> Visit {
+        Visit::of(self.relay.site().unwrap(), Some(&Passkey::of(name).key())).await
     }
 
     /// Lets time pass, and has the engine do everything that is then due.
     pub async fn wait(&self, seconds: u64) {
         self.world.advance(seconds).await;
-        self.relayer.settle().await;
+        self.settle().await;
+    }
+
+    async fn settle(&self) {
+        self.relay.settle().await.unwrap();
     }
 
     /// Like [`Self::wait`], up to a time such as `2026-03-01T00:00Z`.
     pub async fn wait_until(&self, time: &str) {
         let seconds = unix_time(time).checked_sub(self.world.now().await);
         self.wait(seconds.expect("that time has passed")).await;
+    }
+}
+
+/// Creating a group waits for the journal, whose own timer is stopped.
+async fn index_new_groups(site: &Site) {
+    loop {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+        let (served, model) = (
+            site.engine.context().accounts.operated(),
+            site.exchange.chain(),
+        );
+        if served.iter().any(|group| model.group(group).is_none()) {
+            drop(site.engine.settle().await);
+            drop(Box::pin(site.indexer.catch_up()).await);
+        }
     }
 }
 

@@ -40,7 +40,7 @@ impl Club {
             .map(|seat| seat.holder.keys()[0].to_owned());
         let address = world.create_group("club", charter(3), members.into()).await;
         world.propose("Ann", &address, "Tent", Vec::new()).await;
-        let site = Site::new(&world, &[&address]).await;
+        let site = Site::new(&world, &[("club", &address)]).await;
         site.make_private(&address, "USD").await;
         Self {
             world,
@@ -50,7 +50,7 @@ impl Club {
         }
     }
 
-    async fn visit(&self, index: usize) -> Visit<'_> {
+    async fn visit(&self, index: usize) -> Visit {
         self.site.visit(Some(&self.wallets[index])).await
     }
 }

@@ -1,4 +1,4 @@
-//! Tests the operations on a real chain, journal and database, without a web server.
+//! Tests the operations on a real site, without going through its pages.
 //!
 //! Most tests of a rule can start with `DefaultSite::with_club`. `Site` alone suits a test that arranges the chain itself.
 #![cfg(test)]

@@ -220,9 +220,15 @@ async fn closed_books_share_a_federations_refund_and_later_income() {
     let visit = venture.site.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "4500" }] });
-    let issued = Box::pin(ventures::start(cx, &venture.site, club, input(terms), None))
-        .await
-        .unwrap();
+    let issued = Box::pin(ventures::start(
+        cx,
+        venture.site.host(),
+        club,
+        input(terms),
+        None,
+    ))
+    .await
+    .unwrap();
     let plan = hikers.accept(&venture.address, &issued.links[0].link).await;
     hikers.agree(&venture.address, &plan.id).await.unwrap();
     pass(&both).await;

@@ -13,7 +13,7 @@ async fn only_members_can_seal_and_read_the_reason_for_a_vote() {
     let members = ["Ann", "Bea", "Cy"].map(member);
     let ann = members[0].holder.keys()[0].to_owned();
     let club = world.create_group("club", charter(3), members.into()).await;
-    let site = Site::new(&world, &[&club]).await;
+    let site = Site::new(&world, &[("club", &club)]).await;
     site.make_private(&club, "USD").await;
     let mut vote = ExecuteMsg::Vote {
         proposal: ProposalId(1),

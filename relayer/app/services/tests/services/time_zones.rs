@@ -12,7 +12,7 @@ use crate::site::Visit;
 const NEW_YORK: &str = "America/New_York";
 const MADRID: &str = "Europe/Madrid";
 
-async fn treasurer_in<'s>(site: &'s DefaultSite, zone: &str) -> Visit<'s> {
+async fn treasurer_in(site: &DefaultSite, zone: &str) -> Visit {
     let mut visit = site.visit(HIKERS[0]).await;
     visit.words.zone = TimeZone::get(zone).unwrap();
     visit

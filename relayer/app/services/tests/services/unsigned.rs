@@ -35,7 +35,7 @@ impl Club {
         let members = ["Ann", "Bea", "Cy"].map(member).into();
         let address = world.create_group("club", rules, members).await;
         world.contribute(&address, 1_000).await;
-        let site = Site::new(&world, &[&address]).await;
+        let site = Site::new(&world, &[("club", &address)]).await;
         site.make_private(&address, "USD").await;
         Self {
             world,
@@ -44,7 +44,7 @@ impl Club {
         }
     }
 
-    async fn visit(&self, name: &str) -> Visit<'_> {
+    async fn visit(&self, name: &str) -> Visit {
         self.site.visit(Some(&self.world.address(name))).await
     }
 
@@ -90,7 +90,7 @@ impl Club {
     }
 }
 
-async fn delete_expired(visit: &Visit<'_>) {
+async fn delete_expired(visit: &Visit) {
     let cx = visit.context();
     unsigned::delete_expired(cx.db, cx.registers, cx.chain)
         .await
@@ -269,7 +269,7 @@ async fn a_joint_groups_text_appears_once_a_partner_refers_to_it() {
     let members = ["Ann", "Cy"].map(member).into();
     let address = world.create_group("club", charter(3), members).await;
     let joint = joint_group_above(&world, &address).await;
-    let site = Site::new(&world, &[&address, &joint]).await;
+    let site = Site::new(&world, &[("club", &address), ("joint", &joint)]).await;
     site.make_private(&joint, "USD").await;
     let club = Club {
         world,

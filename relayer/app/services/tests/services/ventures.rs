@@ -48,18 +48,20 @@ impl Venture {
         let (cx, club) = hana.in_group(&hikers);
         let partners = json!([{ "name": "Swimmers", "share": "20000" }]);
         let terms = json!({ "name": "Summer Committee", "share": "40000", "partners": partners });
-        let issued = ventures::start(cx, &site, club, input(terms), None)
+        let issued = ventures::start(cx, site.host(), club, input(terms), None)
             .await
             .unwrap();
         let (_, secret) = issued.links[0].link.rsplit_once('/').unwrap();
         let sam = site.visit("Sam").await;
         let (cx, club) = sam.in_group(&swimmers);
-        let plan = ventures::accept(cx, &site, club, secret).await.unwrap();
+        let plan = ventures::accept(cx, site.host(), club, secret)
+            .await
+            .unwrap();
 
         for (name, address) in [("Sam", &swimmers), ("Hana", &hikers)] {
             let visit = site.visit(name).await;
             let (cx, club) = visit.in_group(address);
-            let proposal = ventures::proposal(cx, &site, club, &plan.id, Some(SeatId(1)));
+            let proposal = ventures::proposal(cx, site.host(), club, &plan.id, Some(SeatId(1)));
             let proposal = proposal.await.unwrap();
             site.sign(name, address, ExecuteMsg::Propose { proposal })
                 .await;
@@ -163,14 +165,16 @@ async fn two_partners_can_answer_at_the_same_moment() {
     let (cx, club) = hana.in_group(&hikers);
     let partners = ["Swimmers", "Paddlers", "Rowers"].map(|name| json!({ "name": name }));
     let terms = input(json!({ "name": "Summer Committee", "partners": partners }));
-    let issued = Box::pin(ventures::start(cx, &site, club, terms, None))
+    let issued = Box::pin(ventures::start(cx, site.host(), club, terms, None))
         .await
         .unwrap();
     let visits = [site.visit("Sam").await, site.visit("Pia").await];
     let answer = async |index: usize, address: &str| {
         let (cx, club) = visits[index].in_group(address);
         let (_, secret) = issued.links[index].link.rsplit_once('/').unwrap();
-        ventures::accept(cx, &site, club, secret).await.unwrap();
+        ventures::accept(cx, site.host(), club, secret)
+            .await
+            .unwrap();
     };
     tokio::join!(answer(0, &swimmers), answer(1, &paddlers));
     let plan = ventures::plan(cx, &issued.plan.id).await.unwrap();

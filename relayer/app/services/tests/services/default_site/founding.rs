@@ -1,11 +1,7 @@
 //! Founds clubs with the wizard's defaults, by calling the services that the wizard calls.
 
-use cosmos_sdk_proto::Any;
-use folkmoot_api::msg::{ExecuteMsg, InstantiateMsg, SeatSpec, Standing};
+use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_chain::execute;
-use folkmoot_embedded::BALLOT_BOX_WASM;
-use folkmoot_founding::{FOUNDING_WAIT, FoundingError, StandardBox};
 use folkmoot_presets::{Preset, Setting};
 use folkmoot_services::founding::{
     self, FirstTerm, FounderChoices, Listed, NewGroup, Permission, Person, PersonDetails, Setup,
@@ -15,13 +11,12 @@ use folkmoot_services::invitations::{self, BatchView, Medium};
 use folkmoot_services::register::Profile;
 use folkmoot_services::rules::{JointRule, Rulebook};
 use folkmoot_services::subscriptions::mail::subscribe_invitee;
-use folkmoot_services::ventures::Host;
 use folkmoot_wallets::InvitationKey;
 use folkmoot_words::TimeZone;
 use harness::club::{NewClub, email_of};
 use harness::keys::Passkey;
 
-use super::{DefaultSite, ORIGIN};
+use super::DefaultSite;
 
 impl DefaultSite {
     /// Founds the [usual club](harness::club) with empty books, and returns its address. Its people join in order, are
@@ -50,7 +45,7 @@ impl DefaultSite {
         let mut visit = self.visit(&club.people[0].name).await;
         visit.words.zone = TimeZone::get(club.zone).unwrap();
         let cx = visit.context();
-        let sponsor = self.sponsor().await.unwrap();
+        let sponsor = self.host().sponsor().await.unwrap();
         let rules = default_rules(club);
         let setup = Setup {
             people: officers(club),
@@ -58,33 +53,11 @@ impl DefaultSite {
             ..Setup::with_rules(&rules)
         };
         let sealed = new_group(club, rules).seal_with(cx, sponsor, "the founder's seed", setup);
-        let sealed = sealed.unwrap();
-        sealed.store(cx, &Permission::Standing).await.unwrap();
-        let address = sealed.planned.address().unwrap();
-        let invitations = sealed
-            .invitations()
-            .zip(Some(FOUNDING_WAIT.after(cx.now())));
-        let mut bylaws = sealed.bylaws.clone().unwrap();
-        bylaws.ballot_box = self.ballot_box(&address).await;
-        let set_up = sealed.set_up().unwrap().clone();
-        let founding = &sealed.planned.founding;
-        let messages = founding.with_set_up(invitations, Some(&bylaws), set_up);
-        self.create(&address, messages.unwrap()).await;
-        address
-    }
-
-    /// Returns the address of the ballot box, which the site deploys for its first group.
-    async fn ballot_box(&self, group: &str) -> String {
-        let send = |message| async move {
-            self.relayer.sponsor(group, vec![message]).await;
-            Ok::<_, FoundingError>(())
-        };
-        let sender = self.world.address("carrier");
-        let standard = StandardBox::new(BALLOT_BOX_WASM);
-        standard
-            .ensure_current(&self.world.client, &sender, send)
-            .await
-            .unwrap()
+        let created = visit
+            .create_group(&sealed.unwrap(), &Permission::Standing)
+            .await;
+        self.settle().await;
+        created.unwrap().address
     }
 
     /// Has a member confirm every officer whom they can confirm now.
@@ -110,18 +83,6 @@ impl DefaultSite {
         Box::pin(self.join(link)).await;
     }
 
-    /// Sends the messages that create a group, and serves the group from then on.
-    pub(super) async fn create(&self, address: &str, messages: Vec<Any>) {
-        self.relayer.sponsor(address, messages).await;
-        self.serve(address).await;
-    }
-
-    pub(super) async fn serve(&self, address: &str) {
-        self.relayer.engine.host(address).await.unwrap();
-        self.relayer.settle().await;
-        self.site.follow(address).await;
-    }
-
     /// Returns new links for the people in the latest batch who need one.
     pub async fn issue_links(&self, founder: &str, address: &str) -> Vec<PersonalLink> {
         let visit = self.visit(founder).await;
@@ -131,7 +92,7 @@ impl DefaultSite {
         let people = invitations::choose(&batch, LinkAction::Mail, None).await;
         let draft = invitations::issue(&batch, people.unwrap(), Some(Medium::Mail));
         let draft = draft.await.unwrap();
-        let links = draft.links(&batch, ORIGIN);
+        let links = draft.links(&batch, self.host().url());
         self.sign(founder, address, draft.message).await;
         links
     }
@@ -146,10 +107,10 @@ impl DefaultSite {
         let chain_id = self.world.chain.chain_id();
         let signature = hex::encode(key.sign(&opened.text(chain_id, wallet.key())));
         let claim = opened.claim(chain_id, &wallet, &signature).unwrap();
-        let message = ExecuteMsg::ClaimInvitation(claim.into());
         let group = opened.group.address();
-        let call = execute(&self.world.address("carrier"), group, &message, Vec::new());
-        self.relayer.sponsor(group, vec![call.unwrap()]).await;
+        let claiming = self.host().intake.claim_invitation(group, claim);
+        Box::pin(claiming).await.unwrap();
+        self.settle().await;
         opened.finish().await.unwrap();
         subscribe_invitee(cx, &link.email, group).await.unwrap();
     }

@@ -20,14 +20,16 @@ impl<const N: usize> Setup<N> {
     ) -> (DefaultSite, [String; N]) {
         let build_and_save = || async {
             let (site, groups) = Box::pin(build()).await;
-            site.relayer.stop().await;
+            site.relay.stop().await.unwrap();
             (site.world.save().await, groups)
         };
         let (saved, groups) = Box::pin(self.0.get_or_init(build_and_save)).await;
         let site = Box::pin(DefaultSite::in_world(saved.start().await)).await;
         for group in groups {
-            site.serve(group).await;
+            // The site finds its groups itself, but nothing waits for that.
+            site.relay.engine().host(group).await.unwrap();
         }
+        site.settle().await;
         (site, groups.clone())
     }
 }

@@ -150,7 +150,7 @@ impl<'a> Club<'a> {
     pub async fn agree(self, address: &str, plan: &str) -> Option<String> {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, group) = visit.in_group(address);
-        let spec = Box::pin(ventures::proposal(cx, self.site, group, plan, None)).await;
+        let spec = Box::pin(ventures::proposal(cx, self.site.host(), group, plan, None)).await;
         Some(self.submit(address, spec.ok()?).await)
     }
 
@@ -158,7 +158,7 @@ impl<'a> Club<'a> {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, group) = visit.in_group(address);
         let (_, secret) = link.rsplit_once('/').unwrap();
-        Box::pin(ventures::accept(cx, self.site, group, secret))
+        Box::pin(ventures::accept(cx, self.site.host(), group, secret))
             .await
             .unwrap()
     }
@@ -168,9 +168,15 @@ impl<'a> Club<'a> {
         let visit = self.site.visit("Hana").await;
         let (cx, joint) = visit.in_group(self.venture);
         let newcomer = input(json!({ "name": "Paddlers", "share": "30000" }));
-        let issued = Box::pin(ventures::invite(cx, self.site, joint, newcomer, None))
-            .await
-            .unwrap();
+        let issued = Box::pin(ventures::invite(
+            cx,
+            self.site.host(),
+            joint,
+            newcomer,
+            None,
+        ))
+        .await
+        .unwrap();
         let plan = self.accept(self.address, &issued.links[0].link).await;
         while partners[0].agree(self.venture, &plan.id).await.is_some() {
             pass(partners).await;

@@ -203,13 +203,27 @@ async fn a_payment_cannot_take_a_leavers_late_income() {
     let visit = venture.site.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "60001" }] });
-    let issued = Box::pin(ventures::start(cx, &venture.site, club, input(terms), None)).await;
+    let issued = Box::pin(ventures::start(
+        cx,
+        venture.site.host(),
+        club,
+        input(terms),
+        None,
+    ))
+    .await;
     let plan = hikers
         .accept(&venture.address, &issued.unwrap().links[0].link)
         .await;
     let visit = venture.site.visit("Hana").await;
     let (cx, joint) = visit.in_group(&venture.address);
-    let joining = Box::pin(ventures::proposal(cx, &venture.site, joint, &plan.id, None)).await;
+    let joining = Box::pin(ventures::proposal(
+        cx,
+        venture.site.host(),
+        joint,
+        &plan.id,
+        None,
+    ))
+    .await;
     assert_eq!(joining.unwrap_err().code, "above-free-money");
 }
 
@@ -265,9 +279,15 @@ async fn return_nested_share(venture: &Venture) {
     let visit = venture.site.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "45000" }] });
-    let issued = Box::pin(ventures::start(cx, &venture.site, club, input(terms), None))
-        .await
-        .unwrap();
+    let issued = Box::pin(ventures::start(
+        cx,
+        venture.site.host(),
+        club,
+        input(terms),
+        None,
+    ))
+    .await
+    .unwrap();
     let plan = hikers.accept(&venture.address, &issued.links[0].link).await;
     hikers.agree(&venture.address, &plan.id).await.unwrap();
     pass(&both).await;

@@ -40,7 +40,7 @@ impl Books {
     async fn confirm_twice(&self, order: Order) {
         for _ in 0..2 {
             self.site
-                .sign(TREASURER, &self.club, order.message.clone())
+                .sign_unchecked(TREASURER, &self.club, order.message.clone())
                 .await;
             self.site.confirm(super::CHAIR, &self.club).await;
         }

@@ -4,9 +4,9 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::Command;
-use folkmoot_http::ApiError;
 use folkmoot_hub::{Feed, FeedRequest, refusal_for_peer};
 
+use super::error::ApiError;
 use super::extract::{HubState, Json, Reply};
 
 pub(crate) async fn feed(

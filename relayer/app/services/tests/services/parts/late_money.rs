@@ -1,6 +1,7 @@
 //! Each partner's balance after money that was recorded late. The Hikers put in $400, and hold the Swimmers' $200.
 
 use folkmoot_api::charter::Stage;
+use folkmoot_protocol::intake::Problem;
 use folkmoot_rules::{Choice, Seconds};
 use folkmoot_services::books::accounts;
 use folkmoot_services::books::joint_steps::{self, VentureBalances};
@@ -224,7 +225,8 @@ async fn a_payment_cannot_take_a_leavers_late_income() {
         None,
     ))
     .await;
-    assert_eq!(joining.unwrap_err().code, "above-free-money");
+    let refusal = Problem::from(joining.unwrap_err());
+    assert_eq!(refusal.code.as_str(), "/problems/above-free-money");
 }
 
 #[tokio::test]

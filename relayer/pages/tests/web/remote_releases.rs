@@ -1,7 +1,9 @@
 //! Content that a site can't read or has no room for, and content that arrives late.
 
+use folkmoot_protocol::links::{LinkFault, LinkStatus};
 use folkmoot_services::health::Level;
 use folkmoot_services::link_health;
+use folkmoot_words::Words;
 use serde_json::{Value, json};
 
 use super::books::upload;
@@ -68,6 +70,35 @@ async fn propose_as_a_later_release(sites: &TwoSites, hana: &mut Browser) -> Str
     country.set_connected(true).await;
     sites.settles().await;
     country.newest(&country.swimmers).await
+}
+
+#[tokio::test]
+async fn the_readiness_probe_checks_each_link() {
+    let (sites, _) = Box::pin(TwoSites::with_venture()).await;
+    sites.settles().await;
+    let club = &sites.town.club;
+    let (_, ready) = club.world.get(&club.relay, "/readyz").await;
+    let mut checks = ready["checks"].as_array().unwrap().iter();
+    let link = checks.find(|check| check["name"] == "links").unwrap();
+    assert_eq!(link["level"], "ok", "{link}");
+
+    let reason = "refused".to_owned();
+    let unreachable = LinkStatus {
+        fault: Some(LinkFault::Unreachable { reason }),
+        waiting: 1,
+        waiting_since: Some(1),
+        ..sites.town.link()
+    };
+    let skewed = LinkStatus {
+        skew: Some(600),
+        ..sites.town.link()
+    };
+    for (status, expected) in [(unreachable, "waiting"), (skewed, "clocks differ")] {
+        let check = link_health::check(status);
+        assert_eq!(check.level, Level::Warning);
+        let found = check.report(&Words::default()).found;
+        assert!(found.contains(expected), "{found}");
+    }
 }
 
 #[tokio::test]

@@ -14,6 +14,19 @@ use tonic::transport::{Certificate, Channel, ClientTlsConfig};
 use super::cluster::{Cluster, request, service};
 
 #[tokio::test]
+async fn rest_asks_for_a_bearer_token_after_an_unknown_one() {
+    let cluster = Cluster::shared().await;
+    let baker = cluster.client("bakery").await;
+    let (http, sent) = baker.request(Method::GET, "events").build_split();
+    let mut sent = sent.unwrap();
+    let unknown = "Bearer unknown".parse().unwrap();
+    sent.headers_mut().insert("authorization", unknown);
+    let answer = http.execute(sent).await.unwrap();
+    assert_eq!(answer.status(), 401);
+    assert_eq!(answer.headers()["www-authenticate"], "Bearer");
+}
+
+#[tokio::test]
 async fn rest_has_tags_versions_pages_problems_and_a_stream() {
     let cluster = Cluster::shared().await;
     let (baker, id) = (cluster.client("bakery").await, cluster.exchange(0, 1).await);

@@ -9,12 +9,13 @@ use std::path::Path;
 use anyhow::{Context, Result};
 
 /// Each folder of copies, with the folders that have the originals.
-const FOLDERS: [(&str, &[&str]); 2] = [
+const FOLDERS: [(&str, &[&str]); 3] = [
     (
         "relayer/cli/files",
         &["relayer/operations", "docs/examples"],
     ),
-    ("relayer/host/daemon/files", &["relayer/host/embedded/wasm"]),
+    ("relayer/core/server/files", &["relayer/host/embedded/wasm"]),
+    ("relayer/app/runtime/files", &["relayer/host/embedded/wasm"]),
 ];
 
 /// Returns the path of each copy with the content of its original. To embed another file, copy it into the folder once.

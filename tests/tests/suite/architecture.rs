@@ -6,13 +6,15 @@ use std::process::Command;
 
 use serde_json::Value;
 
-/// A crate may depend only on crates in its own folder, or in a folder that comes earlier here.
-const FOLDERS: [&str; 10] = [
+/// A crate may depend only on crates in its own folder, or in a folder that comes earlier here. The runtime runs
+/// the hub, so it comes after the shared resources.
+const FOLDERS: [&str; 11] = [
     "contracts",
     "relayer/core",
     "localnet",
     "relayer/app",
     "relayer/resources",
+    "relayer/app/runtime",
     "relayer/pages",
     "relayer/host",
     "relayer/cli",
@@ -21,7 +23,7 @@ const FOLDERS: [&str; 10] = [
 ];
 
 /// The same order within the relayer's core.
-const CORE: [&str; 11] = [
+const CORE: [&str; 12] = [
     "relayer/core/detail",
     "relayer/core/plan",
     "relayer/core/ecdsa",
@@ -33,6 +35,7 @@ const CORE: [&str; 11] = [
     "relayer/core/wallets",
     "relayer/core/protocol",
     "relayer/core/engine",
+    "relayer/core/server",
 ];
 
 /// Crates without I/O, which may depend only on each other and on the crates in `contracts`.
@@ -120,6 +123,8 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
     ("folkmoot-chain", &["cosmwasm-std", "sqlx", "axum", "clap"]),
     ("folkmoot-protocol", &["sqlx", "axum", "clap"]),
     ("folkmoot-engine", &["sqlx", "axum", "figment", "clap"]),
+    ("folkmoot-server", &["sqlx", "figment", "clap"]),
+    ("folkmoot-runtime", &["askama", "axum"]),
     ("folkmoot-daemon", &["sqlx", "cw-multi-test", "clap"]),
     ("folkmoot-stories", &["sqlx", "axum", "clap"]),
     ("folkmoot", &["sqlx", "axum"]),
@@ -141,7 +146,7 @@ fn root() -> PathBuf {
 
 /// Returns each workspace crate's normal dependencies.
 fn dependencies() -> BTreeMap<String, BTreeSet<String>> {
-    dependencies_of(|kind| kind.is_null())
+    dependencies_of(|dependency| dependency["kind"].is_null())
 }
 
 fn metadata() -> Value {
@@ -164,14 +169,14 @@ fn metadata() -> Value {
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-/// Returns each workspace crate's dependencies of some kinds. Cargo reports a normal dependency's kind as null.
+/// Returns each workspace crate's dependencies that `is_meant` accepts. Cargo reports a normal dependency's kind as null.
 fn dependencies_of(is_meant: impl Fn(&Value) -> bool) -> BTreeMap<String, BTreeSet<String>> {
     let metadata = metadata();
     let name = |of: &Value| of["name"].as_str().unwrap().to_owned();
     let built_on = |package: &Value| {
         let dependencies = package["dependencies"].as_array().unwrap().iter();
         dependencies
-            .filter(|dependency| is_meant(&dependency["kind"]))
+            .filter(|dependency| is_meant(dependency))
             .map(name)
             .collect()
     };
@@ -199,7 +204,9 @@ fn assert_ordered(parent: &str, order: &[&str]) {
     let mut positions = BTreeMap::new();
     for (name, manifest) in manifests() {
         if manifest.starts_with(parent) {
-            let position = order.iter().position(|folder| manifest.starts_with(folder));
+            let position = order
+                .iter()
+                .rposition(|folder| manifest.starts_with(folder));
             let position = position.unwrap_or_else(|| panic!("{name} is in none of {order:?}"));
             positions.insert(name, position);
         }
@@ -227,16 +234,35 @@ fn no_core_crate_depends_on_a_later_one() {
     assert_ordered("relayer/core", &CORE);
 }
 
+/// Returns `name` and the workspace crates that its library is built on, directly or not.
+fn built_with(name: &str, dependencies: &BTreeMap<String, BTreeSet<String>>) -> BTreeSet<String> {
+    let mut found = BTreeSet::new();
+    let mut pending = vec![name];
+    while let Some(name) = pending.pop() {
+        if let Some(others) = dependencies.get(name)
+            && found.insert(name.to_owned())
+        {
+            pending.extend(others.iter().map(String::as_str));
+        }
+    }
+    found
+}
+
+#[test]
+fn backups_are_built_without_the_web_app() {
+    assert!(!built_with("folkmoot-backup", &dependencies()).contains("folkmoot-pages"));
+}
+
 /// Cargo builds the dependencies of a crate's tests for its examples too.
 #[test]
-fn the_engines_example_needs_only_the_core_and_the_contracts() {
-    let manifests = manifests();
-    for dependency in &dependencies_of(|_| true)["folkmoot-engine"] {
-        if let Some(manifest) = manifests.get(dependency) {
-            let is_allowed =
-                manifest.starts_with("relayer/core") || manifest.starts_with("contracts");
-            assert!(is_allowed, "the engine's example builds {dependency}");
-        }
+fn the_relayers_tests_and_example_are_built_without_the_web_app() {
+    let mut dependencies = dependencies_of(|dependency| {
+        dependency["kind"].is_null() && dependency["optional"] == false
+    });
+    dependencies.extend(dependencies_of(|_| true).remove_entry("folkmoot-server"));
+    let built = built_with("folkmoot-server", &dependencies);
+    for name in ["folkmoot-pages", "folkmoot-services"] {
+        assert!(!built.contains(name), "they build {name}");
     }
 }
 
@@ -256,16 +282,17 @@ fn pure_crates_depend_only_on_each_other_and_the_contracts() {
 }
 
 /// Cargo lets a crate's tests depend on crates that depend on it, which makes them as slow to build as those. Only the
-/// hub's and the web app's tests may, because they run against a whole server, and the services' tests, which
-/// use the harness for their chain.
+/// tests of the hub, the web app and the services may, because they run against a whole server.
 #[test]
 fn the_tests_of_a_crate_do_not_turn_an_arrow_round() {
     let (mut left, mut normal) = (dependencies_of(|_| true), dependencies());
     for name in ["folkmoot-hub", "folkmoot-pages", "folkmoot-services"] {
         left.extend(normal.remove_entry(name));
     }
-    // The harness is part of the daemon's own tests.
-    left.get_mut("folkmoot-daemon").unwrap().remove("harness");
+    // The harness is part of these crates' own tests.
+    for name in ["folkmoot-server", "folkmoot-daemon"] {
+        left.get_mut(name).unwrap().remove("harness");
+    }
     while !left.is_empty() {
         let at_the_ground: Vec<String> = left
             .iter()

@@ -68,7 +68,6 @@ const PARTS: &[&str] = &[
     "request",
     "assets",
     "chain_access",
-    "backups",
     // Components
     "ui",
     "describe",
@@ -101,7 +100,7 @@ const PARTS: &[&str] = &[
     "account",
     "confirm",
     "host_page",
-    // Routes and assembly
+    // Routes
     "api",
     "app",
     "internal",

@@ -24,13 +24,12 @@ const TOP_LEVEL: [&str; 5] = [
 ];
 
 /// The paths that the source names by a constant.
-const CONSTANTS: [(&str, &str); 9] = [
+const CONSTANTS: [(&str, &str); 8] = [
     ("&format!(", "/assets/app.css"),
     ("account::CALLBACK", "/callback"),
     ("paths::NEW_ADDRESS", "/new-address"),
     ("paths::DEVICES", "/account/devices"),
     ("paths::HOST", "/host"),
-    ("crate::backups::RESTORE_CODE_PATH", "/host/restore-code"),
     ("paths::NEW_OVERSIGHT", "/oversight/new"),
     ("host_page::federation::PATH", "/host/other-sites"),
     ("other_site::PASTE_PATH", "/ventures/answer"),
@@ -167,8 +166,8 @@ fn all_routes(caller: &Caller<'_>) -> Vec<(Method, String)> {
         pages.extend(routes_in(function).map(|route| format!("{start}{route}")));
     }
     for source in [
-        source!("host/daemon/src/api/routes.rs"),
-        source!("host/daemon/src/api/probes.rs"),
+        source!("core/server/src/api/routes.rs"),
+        source!("core/server/src/api/probes.rs"),
         source!("host/site/src/routes.rs"),
         source!("resources/gateway/src/router.rs"),
     ] {

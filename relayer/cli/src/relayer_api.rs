@@ -151,7 +151,7 @@ impl RelayerApi {
     ) -> Option<Problem> {
         let url = format!("{}/api/v1/{path}", self.url);
         let (status, body) = self.fetch(|| self.http.post(&url).json(body)).await.ok()?;
-        serde_json::from_str(&body)
+        serde_json::from_slice(body.as_bytes())
             .ok()
             .filter(|_| !status.is_success())
     }
@@ -258,7 +258,7 @@ impl RelayerApi {
                 }
             });
         }
-        serde_json::from_str(body).map_err(|error| {
+        serde_json::from_slice(body.as_bytes()).map_err(|error| {
             let what = format!("relayer {url} gave an answer that can't be read");
             CliError::other(what, error)
         })
@@ -275,7 +275,7 @@ pub fn is_refusal(error: &CliError) -> bool {
 
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.
 pub fn problem(body: &str) -> String {
-    let Problem { detail, title, .. } = serde_json::from_str(body).unwrap_or_default();
+    let Problem { detail, title, .. } = serde_json::from_slice(body.as_bytes()).unwrap_or_default();
     [String::from(detail), title]
         .into_iter()
         .find(|text| !text.is_empty())

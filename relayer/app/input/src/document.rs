@@ -81,8 +81,8 @@ impl Document {
 
     fn parse_strictly(format: Format, text: String) -> Result<Self, DocumentError> {
         let value = match format {
-            Format::Json => serde_json::from_str::<UniqueKeys>(&text)
-                .and_then(|_| serde_json::from_str(&text))
+            Format::Json => serde_json::from_slice::<UniqueKeys>(text.as_bytes())
+                .and_then(|_| serde_json::from_slice(text.as_bytes()))
                 .map_err(|error| (error.line(), json_message(&error))),
             Format::Toml => toml::from_str(&text)
                 .map(toml_to_json)

@@ -150,6 +150,6 @@ impl Entry {
     /// # Errors
     /// The body is not a valid event.
     pub fn event(&self) -> Result<Event, serde_json::Error> {
-        serde_json::from_str(&self.body)
+        serde_json::from_slice(self.body.as_bytes())
     }
 }

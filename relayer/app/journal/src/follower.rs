@@ -111,7 +111,7 @@ impl Follower {
     ) -> Result<Self, JournalError> {
         let found = client.chain_id().to_owned();
         let cursor = match store.cursor().await? {
-            Some(kept) => serde_json::from_str(&kept)?,
+            Some(kept) => serde_json::from_slice(kept.as_bytes())?,
             None => Cursor {
                 chain: found.clone(),
                 marks: Vec::new(),
@@ -332,7 +332,7 @@ impl Follower {
                     self.proxies.invalidate();
                     // Another process may have detected the rollback and moved the cursor.
                     if let Some(kept) = self.store.cursor().await? {
-                        self.cursor = serde_json::from_str(&kept)?;
+                        self.cursor = serde_json::from_slice(kept.as_bytes())?;
                     }
                 }
                 if event.kind() == "group_founded" {

@@ -270,7 +270,7 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
     let given = match (args.wallet, args.signature) {
         (Some(wallet), Some(answer)) => {
             let answer = if answer.starts_with('{') {
-                serde_json::from_str(&answer).map_err(|error| {
+                serde_json::from_slice(answer.as_bytes()).map_err(|error| {
                     CliError::refused(format!("the signature of wallet {wallet}: {error}"))
                 })?
             } else {

@@ -230,7 +230,8 @@ impl SignedFile {
     /// Parses a file, without checking its signatures.
     pub fn read(path: &Path) -> Result<Self, CliError> {
         let text = input::read_exact(path)?;
-        serde_json::from_str(&text).map_err(|error| invalid_file(path, error.to_string()))
+        serde_json::from_slice(text.as_bytes())
+            .map_err(|error| invalid_file(path, error.to_string()))
     }
 
     /// Writes the file, including `to_sign`.

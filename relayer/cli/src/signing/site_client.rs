@@ -148,7 +148,7 @@ impl SiteClient {
 }
 
 fn parse_json<T: DeserializeOwned>(body: &str) -> Result<T, CliError> {
-    serde_json::from_str(body)
+    serde_json::from_slice(body.as_bytes())
         .map_err(|error| CliError::other("the site's response can't be read", error))
 }
 

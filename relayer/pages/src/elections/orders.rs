@@ -74,7 +74,9 @@ pub(super) async fn from_booth<'a>(
     let req = page.req;
     let mut form = Form::new(req, "booth");
     let request = form.field("booth-output", Control::Area, |text| {
-        let request = serde_json::from_str(text).ok().filter(is_expected);
+        let request = serde_json::from_slice(text.as_bytes())
+            .ok()
+            .filter(is_expected);
         request.ok_or_else(|| req.t("fault-booth-output"))
     });
     if let Some(request) = form.submitted(request) {

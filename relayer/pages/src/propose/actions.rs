@@ -445,7 +445,7 @@ fn call(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let msg = form.field(
         "message",
         Control::Area,
-        |text| match serde_json::from_str::<serde::de::IgnoredAny>(text) {
+        |text| match serde_json::from_slice::<serde::de::IgnoredAny>(text.as_bytes()) {
             Ok(_) => Ok(Binary::from(text.as_bytes())),
             Err(error) => Err(say!(
                 words,

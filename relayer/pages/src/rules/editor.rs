@@ -175,7 +175,8 @@ fn sent_edits(req: &RequestContext) -> Vec<Edit> {
     if req.form_value(OPEN) == DISCARD {
         return Vec::new();
     }
-    let mut edits: Vec<Edit> = serde_json::from_str(value(sent(req), FIELD)).unwrap_or_default();
+    let mut edits: Vec<Edit> =
+        serde_json::from_slice(value(sent(req), FIELD).as_bytes()).unwrap_or_default();
     edits.truncate(MAX_EDITS);
     // A founder can go back and choose another currency. The limits then keep the numbers that were typed.
     let currency = req.form_value("currency");
@@ -204,7 +205,7 @@ fn requested_part(req: &RequestContext) -> Option<Part> {
 
 fn wizard_fields(req: &RequestContext) -> Values {
     let mut fields = req.posted.clone();
-    match serde_json::from_str::<Vec<String>>(req.form_value(WIZARD_FIELDS)) {
+    match serde_json::from_slice::<Vec<String>>(req.form_value(WIZARD_FIELDS).as_bytes()) {
         Ok(names) => fields.retain(|name, _| names.contains(name)),
         Err(_) => {
             fields.retain(|name, _| ![OPEN, FIELD, "csrf", "button"].contains(&name.as_str()))

@@ -170,7 +170,7 @@ pub(crate) async fn submit_signed_ballot(
 }
 
 fn read_prepared_ballot(req: &RequestContext) -> Result<PreparedBallot, Refusal> {
-    serde_json::from_str(req.form_value(PREPARED_BALLOT)).map_err(|error| {
+    serde_json::from_slice(req.form_value(PREPARED_BALLOT).as_bytes()).map_err(|error| {
         Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "refused")
             .because(format!("the field {PREPARED_BALLOT} is malformed: {error}"))
     })

@@ -295,7 +295,7 @@ pub(crate) fn wrong_signer(answer: &Value, wallet: &Wallet, error: &NormalizeErr
 
 /// Parses a wallet's response, which is either a JSON object or an encoded signature.
 pub(crate) fn parse_answer(answer: &str) -> Value {
-    serde_json::from_str(answer)
+    serde_json::from_slice(answer.as_bytes())
         .ok()
         .filter(Value::is_object)
         .unwrap_or_else(|| answer.into())

@@ -51,7 +51,7 @@ pub(crate) async fn transaction_from(
             funds,
         },
     );
-    if let Ok(answer) = serde_json::from_str(req.form_value("signed")) {
+    if let Ok(answer) = serde_json::from_slice(req.form_value("signed").as_bytes()) {
         // An error returns to the form, not to signing. The transaction may still be pending, and the member could pay
         // twice.
         let (height, tx) = Box::pin(intake.send_transaction(call, &answer)).await?;

@@ -185,7 +185,7 @@ impl AuditLog {
         let last = rows.get(limit).and(rows.get(limit - 1));
         let page = rows.iter().take(limit);
         let page: Result<_, _> = page
-            .map(|(_, _, body)| serde_json::from_str(body))
+            .map(|(_, _, body)| serde_json::from_slice(body.as_bytes()))
             .collect();
         let next = last.map(|(at, id, _)| format!("{at}.{id}"));
         Ok((page.map_err(DatabaseError::from)?, next))

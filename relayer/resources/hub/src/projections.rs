@@ -330,7 +330,7 @@ fn add_economic(
         _ if event.participants.len() > 1 => "pending",
         _ => "not_required",
     };
-    let parts: Parts<'_> = serde_json::from_str(&entry.body)?;
+    let parts: Parts<'_> = serde_json::from_slice(entry.body.as_bytes())?;
     let member = event.initiator.member.map(|id| id.to_string());
     rows.push([
         &entry.id,

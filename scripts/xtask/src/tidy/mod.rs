@@ -22,6 +22,8 @@ const SINGLE_ENUMS: [&str; 2] = [
     "contracts/api/src/msg/execute.rs",
     "contracts/api/src/msg/query.rs",
 ];
+/// Serde compiles a type's parser once for each way of reading JSON, which slows down every first build.
+const FROM_STR: &str = "serde_json::from_str";
 const TO_DO_MARKERS: [&str; 3] = ["TODO", "FIXME", "XXX"];
 const CODE: [&str; 6] = [
     "contracts",
@@ -77,6 +79,12 @@ fn check_code(root: &Path, file: &Path, problems: &mut Vec<String>) -> Result<()
     let is_single_enum = SINGLE_ENUMS.iter().any(|path| file.ends_with(path));
     if !is_test && !is_single_enum && text.lines().count() > MAX_LINES {
         problems.push(format!("{name} has more than {MAX_LINES} lines"));
+    }
+    let product_code = text.split("#[cfg(test)]").next().unwrap_or_default();
+    if !is_test && name.to_string().starts_with("relayer/") && product_code.contains(FROM_STR) {
+        problems.push(format!(
+            "{name}: call serde_json::from_slice, and not {FROM_STR}"
+        ));
     }
     if !is_test && file.extension().is_some_and(|extension| extension == "rs") {
         let source = syn::parse_file(&text).with_context(|| name.to_string())?;

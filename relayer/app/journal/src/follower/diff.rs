@@ -53,7 +53,7 @@ pub(crate) fn differences(group: &str, kept: &[Row], found: &[Row]) -> Vec<Diffe
     let (kept, found) = (by_part(kept), by_part(found));
     let value = |body: Option<&&str>| {
         body.map_or(Value::Null, |body| {
-            serde_json::from_str(body).unwrap_or_else(|_| (*body).into())
+            serde_json::from_slice(body.as_bytes()).unwrap_or_else(|_| (*body).into())
         })
     };
     let quote = |value: &Value| value.to_string().chars().take(MAX_VALUE_CHARS).collect();

@@ -97,7 +97,7 @@ impl Snapshot {
 fn read_line<T: DeserializeOwned>(file: &mut impl BufRead) -> io::Result<T> {
     let mut line = String::new();
     file.read_line(&mut line)?;
-    Ok(serde_json::from_str(&line)?)
+    Ok(serde_json::from_slice(line.as_bytes())?)
 }
 
 fn write_line(file: &mut impl Write, value: &impl Serialize) -> io::Result<()> {

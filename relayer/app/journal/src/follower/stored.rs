@@ -16,7 +16,7 @@ impl Model {
     pub async fn stored(store: &dyn Store) -> Result<Self, JournalError> {
         let mut model = Self::default();
         if let Some(kept) = store.cursor().await? {
-            model.now = serde_json::from_str::<Cursor>(&kept)?.now();
+            model.now = serde_json::from_slice::<Cursor>(kept.as_bytes())?.now();
         }
         let mut groups = BTreeMap::<String, FollowedGroup>::new();
         loop {

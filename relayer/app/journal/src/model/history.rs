@@ -457,7 +457,7 @@ impl Timeline {
                 }
             }
             names::CONTENT_SEEN => {
-                let content = serde_json::from_str(event.text("content")).ok();
+                let content = serde_json::from_slice(event.text("content").as_bytes()).ok();
                 self.contents.extend(
                     content.map(|content| (event.text("content_hash").to_owned(), content)),
                 );

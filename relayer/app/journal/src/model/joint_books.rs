@@ -152,7 +152,7 @@ impl HandoverPart {
 impl SettledPeriod {
     fn of(event: &Event) -> Option<Self> {
         Some(Self {
-            period: serde_json::from_str(event.text("period")).ok()?,
+            period: serde_json::from_slice(event.text("period").as_bytes()).ok()?,
             account_holder: event.text("account_holder").to_owned(),
             at: event.at,
             height: event.height,

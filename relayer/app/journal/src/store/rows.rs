@@ -257,7 +257,7 @@ impl Parts {
     }
 
     fn take<T: DeserializeOwned>(&mut self, name: &str) -> Option<T> {
-        serde_json::from_str(&self.0.remove(name)?).ok()
+        serde_json::from_slice(self.0.remove(name)?.as_bytes()).ok()
     }
 
     /// Replaces `value` if it has a row. Returns `None` if that row can't be decoded.
@@ -283,7 +283,7 @@ impl Parts {
         list: &mut Vec<T>,
     ) -> Option<()> {
         for body in self.take_under(name) {
-            list.extend(serde_json::from_str::<Vec<T>>(&body).ok()?);
+            list.extend(serde_json::from_slice::<Vec<T>>(body.as_bytes()).ok()?);
         }
         list.sort_unstable_by_key(T::seat);
         Some(())
@@ -303,12 +303,12 @@ impl Parts {
             ..Vec::new().into()
         };
         for body in self.take_under(SEATS) {
-            for seat in serde_json::from_str::<Vec<SeatView>>(&body).ok()? {
+            for seat in serde_json::from_slice::<Vec<SeatView>>(body.as_bytes()).ok()? {
                 seats.table.put(seat);
             }
         }
         for body in self.take_under(KEYS) {
-            for keys in serde_json::from_str::<Vec<KeysView>>(&body).ok()? {
+            for keys in serde_json::from_slice::<Vec<KeysView>>(body.as_bytes()).ok()? {
                 seats.keys.put(keys);
             }
         }
@@ -316,7 +316,7 @@ impl Parts {
     }
 
     fn proposal(&mut self, body: &str) -> Option<Proposal> {
-        let mut proposal: Proposal = serde_json::from_str(body).ok()?;
+        let mut proposal: Proposal = serde_json::from_slice(body.as_bytes()).ok()?;
         let id = proposal.view.proposal;
         self.take_into(
             &format!("{ELECTORATE}/{id}"),

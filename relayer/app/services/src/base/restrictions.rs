@@ -54,7 +54,10 @@ impl Restrictions {
                 0 => drop(stored.causes.insert(subject, cause)),
                 1 => stored.revoked.extend([subject]),
                 2 => stored.host = Some(subject),
-                _ => stored.periods = Arc::new(serde_json::from_str(&subject).unwrap_or_default()),
+                _ => {
+                    stored.periods =
+                        Arc::new(serde_json::from_slice(subject.as_bytes()).unwrap_or_default())
+                }
             }
         }
         *self.stored.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(stored);

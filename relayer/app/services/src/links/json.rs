@@ -9,5 +9,5 @@ pub(crate) fn to_json(value: &impl Serialize) -> String {
 
 /// Drops the parser's error, which may quote a private text.
 pub(crate) fn from_json<T: DeserializeOwned>(json: &str) -> Option<T> {
-    serde_json::from_str(json).ok()
+    serde_json::from_slice(json.as_bytes()).ok()
 }

@@ -46,7 +46,7 @@ pub(super) async fn convert(db: &Database) -> sqlx::Result<()> {
             payer,
             approval,
             held,
-        }) = serde_json::from_str(&body)
+        }) = serde_json::from_slice(body.as_bytes())
         else {
             continue;
         };

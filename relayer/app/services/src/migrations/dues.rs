@@ -48,7 +48,8 @@ pub(super) async fn groups_with_plans(db: &Database) -> sqlx::Result<Vec<String>
 
 async fn plans_account(db: &mut AnyConnection, group: &str) -> sqlx::Result<Option<PlansAccount>> {
     let stored = read_setting(db, group, SETTING).await?;
-    let parsed = stored.and_then(|json| serde_json::from_str::<PlansAccount>(&json).ok());
+    let parsed =
+        stored.and_then(|json| serde_json::from_slice::<PlansAccount>(json.as_bytes()).ok());
     let normalised = parsed.map(|account| PlansAccount {
         bank_details: normalise(&account.bank_details),
         ..account

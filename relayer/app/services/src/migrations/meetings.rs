@@ -52,7 +52,7 @@ pub(super) async fn convert(db: &mut AnyConnection, group: &str) -> sqlx::Result
     let query = sqlx::query_as(sqlx::AssertSqlSafe(select)).bind(group);
     let posts: Vec<(i64, String)> = query.fetch_all(&mut *db).await?;
     for (id, details) in posts {
-        if let Ok(old) = serde_json::from_str::<Old>(&details) {
+        if let Ok(old) = serde_json::from_slice::<Old>(details.as_bytes()) {
             let update = sqlx::query("UPDATE posts SET details = $2 WHERE id = $1");
             let update = update.bind(id).bind(old.converted().to_string());
             update.execute(&mut *db).await?;

@@ -107,7 +107,7 @@ impl InvitationList {
 
     pub(super) fn open(folder: &Path) -> Result<Self, CliError> {
         let path = folder.join(FILE);
-        let list = serde_json::from_str(&input::read_exact(&path)?);
+        let list = serde_json::from_slice(input::read_exact(&path)?.as_bytes());
         let list: Self = list.map_err(|error| CliError::Content {
             path,
             what: "list of invitations",

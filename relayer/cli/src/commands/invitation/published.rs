@@ -40,7 +40,7 @@ impl Published {
         };
         let closed =
             "this invitation is used, expired or withdrawn: ask the person who invited you";
-        serde_json::from_str(&text).map_err(|_| CliError::refused(closed))
+        serde_json::from_slice(text.as_bytes()).map_err(|_| CliError::refused(closed))
     }
 }
 

@@ -42,10 +42,12 @@ impl DeviceArgs {
     pub fn memory(&self) -> Result<Memory, CliError> {
         let path = self.folder()?.join(MEMORY_FILE);
         if path.try_exists().map_err(CliError::file(&path))? {
-            serde_json::from_str(&input::read_exact(&path)?).map_err(|error| CliError::Content {
-                path,
-                what: "teller's history",
-                reason: error.to_string(),
+            serde_json::from_slice(input::read_exact(&path)?.as_bytes()).map_err(|error| {
+                CliError::Content {
+                    path,
+                    what: "teller's history",
+                    reason: error.to_string(),
+                }
             })
         } else {
             Ok(Memory::default())

@@ -25,7 +25,7 @@ pub struct Trusted<'a> {
 /// Returns what a download says and who signed it, or what is wrong with it. Returns `None` for any other file.
 pub fn check(path: &Path, trusted: Trusted<'_>) -> Option<Result<String, String>> {
     let text = folkmoot_input::read_file(path).ok()?;
-    let mut file: Value = serde_json::from_str(&text).ok()?;
+    let mut file: Value = serde_json::from_slice(text.as_bytes()).ok()?;
     let marks = [
         ("/receipt", Download::Record),
         ("/voting_rules", Download::Results),

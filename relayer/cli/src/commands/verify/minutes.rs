@@ -33,9 +33,9 @@ pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, Stri
 }
 
 pub fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, String>> {
-    let file: Value = serde_json::from_str(text).ok()?;
+    let file: Value = serde_json::from_slice(text.as_bytes()).ok()?;
     file.get("chair").or_else(|| file.get("secretary"))?;
-    Some(match serde_json::from_str::<Minutes>(text) {
+    Some(match serde_json::from_slice::<Minutes>(text.as_bytes()) {
         Ok(_) if signed_by.is_some() => {
             Err("no group account signs minutes: leave out --signed-by".to_owned())
         }

@@ -21,7 +21,7 @@ use crate::{display, runtime};
 /// Reads a partner's vote. Returns `None` for any other file.
 pub fn read(path: &Path) -> Option<Result<PartnerVote, String>> {
     let text = folkmoot_input::read_file(path).ok()?;
-    let file: serde_json::Value = serde_json::from_str(&text).ok()?;
+    let file: serde_json::Value = serde_json::from_slice(text.as_bytes()).ok()?;
     let vote = PartnerVote::deserialize(file.get("partner_vote")?);
     Some(repeated_fields::check(&text).and(vote.map_err(|error| error.to_string())))
 }
@@ -108,8 +108,8 @@ fn ask_node(file: &PartnerVote, node: &str) -> Result<String, Failure> {
     struct Numbered {
         number: u64,
     }
-    let numbered: Numbered =
-        serde_json::from_str(&file.vote.statement).map_err(|error| error.to_string())?;
+    let numbered: Numbered = serde_json::from_slice(file.vote.statement.as_bytes())
+        .map_err(|error| error.to_string())?;
     let query = ProxyQuery::Statements {
         start_after: Some(numbered.number.saturating_sub(1)),
         limit: Some(1),

@@ -90,7 +90,8 @@ pub fn is_export(path: &Path) -> bool {
 
 /// Reads a receipt as the REST API answers it, or inside a command's JSON output. Returns `None` for any other file.
 pub fn read_receipt(path: &Path) -> Option<Result<SignedReceipt, String>> {
-    let mut file: Value = serde_json::from_str(&folkmoot_input::read_file(path).ok()?).ok()?;
+    let mut file: Value =
+        serde_json::from_slice(folkmoot_input::read_file(path).ok()?.as_bytes()).ok()?;
     if file.pointer("/receipt/receipt").is_some() {
         file = file.get_mut("receipt")?.take();
     }

@@ -90,7 +90,7 @@ pub fn from_file(path: &Path, tracking_code: Option<&str>) -> Option<Result<Reco
         electorate: Option<IgnoredAny>,
     }
     let text = folkmoot_input::read_file(path).ok()?;
-    let outline: Outline = serde_json::from_str(&text)
+    let outline: Outline = serde_json::from_slice(text.as_bytes())
         .ok()
         .filter(|_| text.trim_start().starts_with('{'))?;
     outline.vote.and(outline.electorate).map(|_| {

@@ -6,7 +6,7 @@ use std::fmt;
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
 pub(super) fn check(json: &str) -> Result<(), String> {
-    let checked = serde_json::from_str::<Unrepeated>(json);
+    let checked = serde_json::from_slice::<Unrepeated>(json.as_bytes());
     checked.map(drop).map_err(|error| error.to_string())
 }
 

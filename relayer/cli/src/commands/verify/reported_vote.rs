@@ -21,7 +21,7 @@ const LIMIT: &str = "This check finds the proposal by its number, and doesn't co
 /// Reads a reported vote. Returns `None` for any other file.
 pub fn read(path: &Path) -> Option<Result<ReportedVote, String>> {
     let text = folkmoot_input::read_file(path).ok()?;
-    let file: serde_json::Value = serde_json::from_str(&text).ok()?;
+    let file: serde_json::Value = serde_json::from_slice(text.as_bytes()).ok()?;
     let vote = ReportedVote::deserialize(file.get("reported_vote")?);
     Some(repeated_fields::check(&text).and(vote.map_err(|error| error.to_string())))
 }

@@ -16,7 +16,7 @@ const LIMIT: &str = "No account signs this record, so this shows only that it is
 /// Returns the vote that a record gives, or what is wrong with the record. Returns `None` for any other file.
 pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, String>> {
     let text = folkmoot_input::read_file(path).ok()?;
-    let file: Value = serde_json::from_str(&text).ok()?;
+    let file: Value = serde_json::from_slice(text.as_bytes()).ok()?;
     file.get("mirror").and(file.get("tally"))?;
     Some(match signed_by {
         Some(_) => Err("no account signs a vote's record: leave out --signed-by".to_owned()),

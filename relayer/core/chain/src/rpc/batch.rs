@@ -179,7 +179,7 @@ async fn send_batch(node: &Transport, calls: &[&Call]) -> Vec<Outcome> {
 
 /// Answers may come in any order.
 fn answer_to<'a>(call: &Call, answers: &'a [Value]) -> Option<&'a Value> {
-    let request: Value = serde_json::from_str(&call.json).ok()?;
+    let request: Value = serde_json::from_slice(call.json.as_bytes()).ok()?;
     let answer = answers
         .iter()
         .find(|answer| answer["id"] == request["id"])?;

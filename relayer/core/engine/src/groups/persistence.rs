@@ -186,7 +186,7 @@ async fn with_seats(
     store.cancel().await?;
     let parsed = chunks
         .into_iter()
-        .filter_map(|chunk| serde_json::from_str::<Vec<SeatView>>(&chunk).ok());
+        .filter_map(|chunk| serde_json::from_slice::<Vec<SeatView>>(chunk.as_bytes()).ok());
     record.known.seats = parsed.flatten().collect();
     Ok((record.known.seats.map().len() == record.seat_count).then_some(record))
 }
@@ -212,6 +212,6 @@ async fn read(context: &Context) -> Result<Vec<Group>, StoreError> {
 /// Parses a group that this version saved. One with unreadable proposals is read again, because this build may know
 /// them.
 fn parse_saved_group(group: &Group) -> Option<Record> {
-    let record: Record = serde_json::from_str(&group.knowledge).ok()?;
+    let record: Record = serde_json::from_slice(group.knowledge.as_bytes()).ok()?;
     (record.program == PROGRAM && record.known.newer.is_empty()).then_some(record)
 }

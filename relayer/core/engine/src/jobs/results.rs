@@ -47,7 +47,7 @@ impl ReceiptResult {
 
     /// Parses a result from the database.
     pub fn of_text(text: &str) -> Option<Self> {
-        serde_json::from_str(text).ok()
+        serde_json::from_slice(text.as_bytes()).ok()
     }
 }
 

@@ -219,7 +219,8 @@ impl Link {
         let store = &self.shared.store;
         let proxy = &self.own().proxy;
         let kept = store.signed(proxy, sent.number).await.map_err(local)?;
-        let kept = kept.and_then(|json| serde_json::from_str::<SignedStatement>(&json).ok());
+        let kept =
+            kept.and_then(|json| serde_json::from_slice::<SignedStatement>(json.as_bytes()).ok());
         let is_usable = |kept: &SignedStatement| {
             kept.statement == sent.statement && (lowest_epoch..=epoch).contains(&kept.epoch)
         };

@@ -27,7 +27,7 @@ pub(crate) struct OrderOutcome {
 impl OrderOutcome {
     /// Parses a result from the database.
     pub fn of_text(text: &str) -> Option<Self> {
-        serde_json::from_str(text).ok()
+        serde_json::from_slice(text.as_bytes()).ok()
     }
 
     pub(crate) fn text(&self) -> String {

@@ -135,13 +135,15 @@ impl Envelope {
         check_limit("bytes in a body", body.len(), MAX_ENVELOPE_BYTES)?;
         let envelope: Self = serde_json::from_slice(body).map_err(unreadable)?;
         check_limit("signatures", envelope.signatures.len(), MAX_SIGNATURES)?;
-        let Versioned { version } = serde_json::from_str(&envelope.message).map_err(unreadable)?;
+        let Versioned { version } =
+            serde_json::from_slice(envelope.message.as_bytes()).map_err(unreadable)?;
         if version != VERSION {
             return Err(format!(
                 "this site speaks version {VERSION} of the protocol, not {version}"
             ));
         }
-        let message: SyncMessage = serde_json::from_str(&envelope.message).map_err(unreadable)?;
+        let message: SyncMessage =
+            serde_json::from_slice(envelope.message.as_bytes()).map_err(unreadable)?;
         message.check_limits()?;
         Ok((envelope, message))
     }

@@ -29,7 +29,7 @@ fn ballot(row: &AnyRow) -> Result<Ballot, StoreError> {
     let receipt: String = row.try_get("receipt")?;
     let payload: String = row.try_get("payload")?;
     Ok(Ballot {
-        payload: serde_json::from_str(&payload).map_err(|_| StoreError::Value {
+        payload: serde_json::from_slice(payload.as_bytes()).map_err(|_| StoreError::Value {
             what: "payload of ballot",
             value: receipt.clone(),
             expected: "JSON",

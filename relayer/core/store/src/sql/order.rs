@@ -20,7 +20,7 @@ fn order(row: &AnyRow) -> Result<Order, StoreError> {
     let payload: String = row.try_get("payload")?;
     Ok(Order {
         mark: row.try_get("id")?,
-        payload: serde_json::from_str(&payload).map_err(|_| StoreError::Value {
+        payload: serde_json::from_slice(payload.as_bytes()).map_err(|_| StoreError::Value {
             what: "payload of order",
             value: receipt.clone(),
             expected: "JSON",

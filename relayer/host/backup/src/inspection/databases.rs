@@ -270,7 +270,7 @@ async fn chain_id(db: &mut AnyConnection, item: Item) -> Result<Option<String>, 
         _ => return Ok(None),
     };
     let json = text(db, query).await?.unwrap_or_default();
-    let json: Value = serde_json::from_str(&json).unwrap_or_default();
+    let json: Value = serde_json::from_slice(json.as_bytes()).unwrap_or_default();
     match json[field].as_str() {
         None if item == Item::Chain => Err(Failure::Fault(Fault::Missing)),
         id => Ok(id.map(str::to_owned)),

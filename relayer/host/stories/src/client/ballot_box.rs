@@ -88,7 +88,9 @@ impl<'h> BallotBox<'h> {
             .iter()
             .filter(|event| event.kind.ends_with(SECRET_BALLOT_EVENT));
         for json in events.filter_map(|event| event.attribute("request")) {
-            let request = serde_json::from_str(json).map_err(broken).context(&what)?;
+            let request = serde_json::from_slice(json.as_bytes())
+                .map_err(broken)
+                .context(&what)?;
             self.published.borrow_mut().push(request);
         }
         expect(

@@ -110,7 +110,7 @@ async fn save(page: &mut Page<'_>, group: &Group, credits: Vec<PaymentCredit>, r
 async fn start<'a>(req: &'a RequestContext, group: &Group, name: &str) -> (Page<'a>, Screen<'a>) {
     let mut page = Page::named(req, name);
     report_outcome(&mut page);
-    if let Ok(credits) = serde_json::from_str(req.form_value(ANSWER)) {
+    if let Ok(credits) = serde_json::from_slice(req.form_value(ANSWER).as_bytes()) {
         save(&mut page, group, credits, String::new()).await;
     }
     let screen = Screen {

@@ -318,7 +318,7 @@ fn to_message(entry: Entry) -> Result<EconomicEvent, Refusal> {
         aggregate_id,
         timestamp,
         data,
-    } = serde_json::from_str(&entry.body).map_err(DatabaseError::from)?;
+    } = serde_json::from_slice(entry.body.as_bytes()).map_err(DatabaseError::from)?;
     Ok(EconomicEvent {
         event_id,
         event_type: entry.event_type,

@@ -54,7 +54,7 @@ impl Audience {
         if self.hidden.is_empty() {
             return true;
         }
-        serde_json::from_str(body).map_or(true, |mut event: Parties| {
+        serde_json::from_slice(body.as_bytes()).map_or(true, |mut event: Parties| {
             event.participants.push(event.initiator.cooperative);
             self.admits_all(&event.participants)
         })

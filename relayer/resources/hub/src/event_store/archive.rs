@@ -118,8 +118,9 @@ impl Worker {
         let task = self
             .runtime
             .spawn(async move { drop(reply.send(query.await)) });
-        let parse =
-            |(place, body): (i64, String)| Ok((place as usize, serde_json::from_str(&body)?));
+        let parse = |(place, body): (i64, String)| {
+            Ok((place as usize, serde_json::from_slice(body.as_bytes())?))
+        };
         offload(|| {
             let rows = answer
                 .recv_timeout(timeout)

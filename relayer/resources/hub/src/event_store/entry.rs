@@ -42,7 +42,7 @@ impl Entry {
         let mut words = line.splitn(5, ' ');
         let mut next = || words.next().unwrap_or_default().to_owned();
         Ok(Self {
-            position: serde_json::from_str(&next())?,
+            position: serde_json::from_slice(next().as_bytes())?,
             id: next(),
             event_type: next(),
             hash: next(),
@@ -55,7 +55,7 @@ impl Entry {
     /// # Errors
     /// The body is not a valid event.
     pub fn event(&self) -> Result<Event, DatabaseError> {
-        Ok(serde_json::from_str(&self.body)?)
+        Ok(serde_json::from_slice(self.body.as_bytes())?)
     }
 
     pub(crate) fn logged(self) -> Result<Logged, DatabaseError> {

@@ -147,7 +147,7 @@ impl Log {
             (query.bind(position.cast_signed())).fetch(self.database.pool(Service::Events));
         while let Some((place, at, body)) = rows.try_next().await? {
             position = position.max(at.cast_unsigned());
-            batch.push((place as usize, serde_json::from_str(&body)?));
+            batch.push((place as usize, serde_json::from_slice(body.as_bytes())?));
             if is_whole && batch.len() == PAGE_SIZE {
                 take(std::mem::take(&mut batch));
             }
@@ -174,7 +174,7 @@ impl Log {
             .fetch_all(self.database.read_pool(Service::Events))
             .await?;
         rows.into_iter()
-            .map(|(place, body)| Ok((place as usize, serde_json::from_str(&body)?)))
+            .map(|(place, body)| Ok((place as usize, serde_json::from_slice(body.as_bytes())?)))
             .collect()
     }
 

@@ -250,7 +250,7 @@ fn parse_event(body: &str) -> Result<Event, Refusal> {
         bytes = body.len(),
         limit = MAX_EVENT_BYTES
     );
-    serde_json::from_str(body)
+    serde_json::from_slice(body.as_bytes())
         .map_err(|error| Rule::Invalid.because(detail!("event-unreadable", error)))
 }
 

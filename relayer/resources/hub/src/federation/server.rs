@@ -82,7 +82,8 @@ impl FederationServer {
             (self.store.cooperatives_of(&groups), Vec::new(), 0);
         let outsiders = self.store.read(|state| self.chain.outsiders(state))?;
         for entry in page {
-            let event: Audience = serde_json::from_str(&entry.body).map_err(DatabaseError::from)?;
+            let event: Audience =
+                serde_json::from_slice(entry.body.as_bytes()).map_err(DatabaseError::from)?;
             (tip, bytes) = (entry.tip(), bytes + entry.body.len());
             let is_public =
                 event.public && !event.participants.iter().any(|id| outsiders.contains(id));

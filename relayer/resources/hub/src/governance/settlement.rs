@@ -68,7 +68,8 @@ impl SettledCost {
             about: Uuid,
         }
         self.short_hash == short_hash(&motion.sha256)
-            && serde_json::from_str(&motion.text).is_ok_and(|terms: Terms| terms.about == self.id)
+            && serde_json::from_slice(motion.text.as_bytes())
+                .is_ok_and(|terms: Terms| terms.about == self.id)
     }
 }
 

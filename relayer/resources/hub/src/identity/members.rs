@@ -423,7 +423,7 @@ impl Members {
         let both = key.zip(member.member().and_then(|one| one.profile.as_ref()));
         Ok(both
             .and_then(|(key, profile)| key.decrypt(&profile.ciphertext))
-            .and_then(|text| serde_json::from_str(&text).ok())
+            .and_then(|text| serde_json::from_slice(text.as_bytes()).ok())
             .unwrap_or_default())
     }
 }

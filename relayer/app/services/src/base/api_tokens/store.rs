@@ -53,7 +53,7 @@ impl From<Row> for StoredToken {
                 TokenAccess::Read
             },
             // Without seats, the token counts as ended.
-            seats: serde_json::from_str(&row.seats).unwrap_or_default(),
+            seats: serde_json::from_slice(row.seats.as_bytes()).unwrap_or_default(),
             height: row.height,
         };
         Self {

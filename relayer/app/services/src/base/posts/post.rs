@@ -132,24 +132,24 @@ impl Post {
 
     /// Returns the comment that this one replies to.
     pub fn reply_to(&self) -> Option<i64> {
-        let details: serde_json::Value = serde_json::from_str(&self.details).ok()?;
+        let details: serde_json::Value = serde_json::from_slice(self.details.as_bytes()).ok()?;
         details.get("reply_to")?.as_i64()
     }
 
     /// Whether this note links a thread only to a proposal that the note's author makes.
     pub(crate) fn expects_own_proposal(&self) -> bool {
-        let details = serde_json::from_str::<serde_json::Value>(&self.details);
+        let details = serde_json::from_slice::<serde_json::Value>(self.details.as_bytes());
         details.is_ok_and(|details| details["by_author"] == true)
     }
 
     pub(crate) fn is_announcement(&self) -> bool {
-        let details = serde_json::from_str::<serde_json::Value>(&self.details);
+        let details = serde_json::from_slice::<serde_json::Value>(self.details.as_bytes());
         details.is_ok_and(|details| details["is_announcement"] == true)
     }
 
     /// Returns the name that came with a post from another site. It is empty if it has been erased.
     pub(crate) fn remote_author(&self) -> Option<String> {
-        let details: serde_json::Value = serde_json::from_str(&self.details).ok()?;
+        let details: serde_json::Value = serde_json::from_slice(self.details.as_bytes()).ok()?;
         let name = details.get("author")?.as_str()?;
         self.wallet.is_empty().then(|| name.to_owned())
     }

@@ -147,7 +147,7 @@ impl Register {
         reference: Reference,
     ) -> Option<T> {
         match self.find(Some(reader), reference)? {
-            (TextKind::Record, body) => serde_json::from_str(body).ok(),
+            (TextKind::Record, body) => serde_json::from_slice(body.as_bytes()).ok(),
             _ => None,
         }
     }

@@ -83,7 +83,7 @@ async fn find<T: Expiring>(
         .bind(now.cast_signed())
         .bind(T::KIND);
     let found: Option<String> = found.bind(id_of(token)).fetch_optional(db).await?;
-    Ok(found.and_then(|body| serde_json::from_str(&body).ok()))
+    Ok(found.and_then(|body| serde_json::from_slice(body.as_bytes()).ok()))
 }
 
 impl TokenStore {
@@ -182,7 +182,7 @@ impl TokenStore {
             .bind(T::KIND)
             .bind(id_of(token));
         let row: Option<(String, i64)> = query.fetch_optional(self.db.readers()).await?;
-        Ok(row.and_then(|(body, sum)| Some((serde_json::from_str(&body).ok()?, sum))))
+        Ok(row.and_then(|(body, sum)| Some((serde_json::from_slice(body.as_bytes()).ok()?, sum))))
     }
 
     /// Whether a token has a value. This reads the IDs of all values of the type, once for all callers that share the
@@ -235,7 +235,9 @@ impl TokenStore {
             .bind(now.cast_signed())
             .bind(T::KIND);
         let rows: Vec<(String, String)> = rows.fetch_all(self.db.readers()).await?;
-        let read = |(id, body): (String, String)| Some((id, serde_json::from_str(&body).ok()?));
+        let read = |(id, body): (String, String)| {
+            Some((id, serde_json::from_slice(body.as_bytes()).ok()?))
+        };
         Ok(rows.into_iter().filter_map(read).collect())
     }
 

@@ -151,7 +151,7 @@ impl Row {
     pub(crate) fn line(&self) -> Option<Line> {
         let mut line = Line::new(self.event()?, self.at);
         let (fund, ranges) = if self.kind == PACKED {
-            serde_json::from_str(self.packed_accounts.as_ref()?).ok()?
+            serde_json::from_slice(self.packed_accounts.as_ref()?.as_bytes()).ok()?
         } else {
             let fund = [Fund::Dues, Fund::Capital]
                 .into_iter()
@@ -172,7 +172,7 @@ impl Row {
     fn event(&self) -> Option<Event> {
         let kind = self.kind.as_str();
         Some(match kind {
-            PACKED => serde_json::from_str(self.packed_event.as_ref()?).ok()?,
+            PACKED => serde_json::from_slice(self.packed_event.as_ref()?.as_bytes()).ok()?,
             "charge" | "own_charge" => Event::Charge {
                 period: self.period()?,
                 is_own: kind == "own_charge",
@@ -198,7 +198,7 @@ impl Row {
             },
             "billed" => Event::Billed(Offset(self.utc_offset?.try_into().ok()?)),
             "request" | "import" => Event::Requested {
-                change: serde_json::from_str(self.correction.as_ref()?).ok()?,
+                change: serde_json::from_slice(self.correction.as_ref()?.as_bytes()).ok()?,
                 concerns: parse_list(self.concerns.as_ref()?, |number| {
                     number.parse().ok().map(SeatId)
                 })?,

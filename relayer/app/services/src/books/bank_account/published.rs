@@ -66,7 +66,7 @@ pub(crate) async fn published(cx: Context<'_>, group: &Group) -> sqlx::Result<Pu
 }
 
 fn parse(stored: Option<String>) -> Option<Published> {
-    serde_json::from_str(&stored?).ok()
+    serde_json::from_slice(stored?.as_bytes()).ok()
 }
 
 /// Stores the account of a group on another site. This site notes a change itself, whether or not it was announced.

@@ -37,7 +37,7 @@ pub(crate) async fn parse<T: DeserializeOwned>(
     place: &str,
     json: &str,
 ) -> Option<T> {
-    if let Ok(value) = serde_json::from_str(json) {
+    if let Ok(value) = serde_json::from_slice(json.as_bytes()) {
         return Some(value);
     }
     if !json.is_empty() {

@@ -10,7 +10,7 @@ use crate::base::register::Reference;
 pub(crate) const WITHHELD: SeatId = SeatId(0);
 
 fn parse(record: &str) -> Option<SeatId> {
-    let found: PayeeSeat = serde_json::from_str(record).ok()?;
+    let found: PayeeSeat = serde_json::from_slice(record.as_bytes()).ok()?;
     Some(found.payee_seat)
 }
 
@@ -26,7 +26,7 @@ pub(crate) async fn payee_name_of(
     group: &str,
     member: SeatId,
 ) -> sqlx::Result<Option<Reference>> {
-    let payee = serde_json::from_str::<Payment>(record).map(|payment| payment.payee);
+    let payee = serde_json::from_slice::<Payment>(record.as_bytes()).map(|payment| payment.payee);
     let Ok(Party::PartnerMember {
         home,
         seat,

@@ -360,7 +360,8 @@ impl Income {
 pub(crate) fn names_payer(group: &Group, record: &str) -> bool {
     let concerns_member =
         |income: Income| income.items.iter().any(|item| item.concerns_member(group));
-    group.joint_books().is_none() && serde_json::from_str(record).is_ok_and(concerns_member)
+    group.joint_books().is_none()
+        && serde_json::from_slice(record.as_bytes()).is_ok_and(concerns_member)
 }
 
 /// The group whose payment an entry confirms.

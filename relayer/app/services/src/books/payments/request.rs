@@ -265,7 +265,7 @@ pub(crate) async fn erase_payee_names(
     for (joint, record) in store::records_naming(db, group, since).await? {
         if let Some(name) = payee_name_of(db, &joint, &record, group, member).await? {
             store::delete_name(db, &joint, name).await?;
-            let payment = serde_json::from_str::<Payment>(&record).ok();
+            let payment = serde_json::from_slice::<Payment>(record.as_bytes()).ok();
             if let Some(details) = payment.and_then(|payment| payment.member_details) {
                 store::delete_name(db, &joint, details).await?;
             }

@@ -57,7 +57,7 @@ pub struct FileDetails {
 impl FileDetails {
     /// Returns `None` if the post isn't a file, or was deleted.
     pub fn of(post: &Post) -> Option<Self> {
-        serde_json::from_str(&post.details)
+        serde_json::from_slice(post.details.as_bytes())
             .ok()
             .filter(|_| post.kind == Kind::File)
     }

@@ -33,7 +33,7 @@ pub struct Draft<Form> {
 impl<Form: DeserializeOwned> Draft<Form> {
     /// Returns `None` for a sharing round, and for a draft that was deleted.
     pub fn of(topic: &Post) -> Option<Self> {
-        let (spec, form) = serde_json::from_str(&topic.details).ok()?;
+        let (spec, form) = serde_json::from_slice(topic.details.as_bytes()).ok()?;
         Some(Self { spec, form })
     }
 }

@@ -103,7 +103,7 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Demand>, Error> 
     let mut all = Vec::new();
     for post in read_thread(cx, group, THREAD).await? {
         let expires_at = LIFETIME.after(post.at);
-        let details = serde_json::from_str(&post.details).ok();
+        let details = serde_json::from_slice(post.details.as_bytes()).ok();
         let Some(Details { topics }) = details.filter(|_| !cx.has_reached(expires_at)) else {
             continue;
         };

@@ -110,7 +110,7 @@ impl Meeting {
     /// Returns `None` if the post isn't an announcement, or was deleted.
     pub(super) fn of(group: &Group, post: Post) -> Option<Self> {
         let is_shared = post.thread == SHARED_MEETINGS;
-        let plan: Option<Plan> = serde_json::from_str(&post.details).ok();
+        let plan: Option<Plan> = serde_json::from_slice(post.details.as_bytes()).ok();
         let plan = plan.filter(|_| is_shared || post.thread == MEETINGS)?;
         let mut meeting = Self {
             is_shared,

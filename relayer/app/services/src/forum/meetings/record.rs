@@ -114,7 +114,7 @@ impl MeetingRecord {
         };
         for post in posts {
             if post.kind == Kind::Meeting
-                && let Ok(entry) = serde_json::from_str(&post.details)
+                && let Ok(entry) = serde_json::from_slice(post.details.as_bytes())
             {
                 record.apply(post, entry);
             }
@@ -381,7 +381,7 @@ impl MeetingRecord {
 
 /// Returns the details to store for a post from an archive. A signature is marked as imported.
 pub(crate) fn imported_details(post: &Post) -> String {
-    match serde_json::from_str(&post.details) {
+    match serde_json::from_slice(post.details.as_bytes()) {
         Ok(Entry::Signature(mut signature)) => {
             signature.imported = true;
             json!(Entry::Signature(signature)).to_string()

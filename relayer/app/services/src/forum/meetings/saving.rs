@@ -48,7 +48,7 @@ impl MeetingRecord {
         };
         let kind = discriminant(entry);
         let conflicts = |other: &Post| {
-            let stored = serde_json::from_str::<Entry>(&other.details);
+            let stored = serde_json::from_slice::<Entry>(other.details.as_bytes());
             other.belongs_to(group) && stored.is_ok_and(|stored| discriminant(&stored) == kind)
         };
         let thread = self.meeting.to_string();
@@ -93,7 +93,7 @@ impl MeetingRecord {
         let id = id.ok_or_else(Error::try_later)?;
         for _ in 0..MAX_ATTEMPTS {
             let old = Posts(cx.db).get(id).await?.details;
-            let Ok(Entry::Sheet(mut sheet)) = serde_json::from_str(&old) else {
+            let Ok(Entry::Sheet(mut sheet)) = serde_json::from_slice(old.as_bytes()) else {
                 return Err(Error::missing("no-such-path"));
             };
             change(&mut sheet);

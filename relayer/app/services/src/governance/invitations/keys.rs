@@ -102,7 +102,7 @@ impl Leaves {
         .bind(batch.root.to_hex())
         .fetch_optional(db.readers())
         .await?;
-        Ok(json.and_then(|json| serde_json::from_str(&json).ok()))
+        Ok(json.and_then(|json| serde_json::from_slice(json.as_bytes()).ok()))
     }
 
     fn invitations(&self, invitees: &[Invitee]) -> Vec<Invitation> {

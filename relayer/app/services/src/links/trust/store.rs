@@ -109,7 +109,9 @@ pub(crate) fn damaged(error: serde_json::Error) -> Error {
 }
 
 fn parse<T: DeserializeOwned>(bodies: &[String]) -> Result<Vec<T>, Error> {
-    let values = bodies.iter().map(|body| serde_json::from_str(body));
+    let values = bodies
+        .iter()
+        .map(|body| serde_json::from_slice(body.as_bytes()));
     values.collect::<Result<_, _>>().map_err(damaged)
 }
 
@@ -182,7 +184,10 @@ pub(crate) async fn since<T: DeserializeOwned>(
         .map(|(proxy, name, body)| ((proxy, name), body));
     let mut all = Vec::new();
     for ((proxy, _), body) in by_name.collect::<BTreeMap<_, _>>() {
-        all.push((proxy, serde_json::from_str(&body).map_err(damaged)?));
+        all.push((
+            proxy,
+            serde_json::from_slice(body.as_bytes()).map_err(damaged)?,
+        ));
     }
     Ok(all)
 }

@@ -10,7 +10,7 @@ use crate::base::error::Error;
 const BY_ID: &str = "SELECT body FROM venture_plans WHERE id = $1";
 
 fn decode(body: &str) -> Result<Plan, sqlx::Error> {
-    serde_json::from_str(body).map_err(|error| sqlx::Error::Decode(error.into()))
+    serde_json::from_slice(body.as_bytes()).map_err(|error| sqlx::Error::Decode(error.into()))
 }
 
 pub(crate) async fn by_id(db: &Database, id: &str) -> Result<Option<Plan>, sqlx::Error> {

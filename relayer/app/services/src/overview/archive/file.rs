@@ -149,7 +149,7 @@ where
 fn without_members_details(mut texts: Vec<TextRow>) -> Vec<TextRow> {
     let details: HashSet<String> = texts
         .iter()
-        .filter_map(|text| serde_json::from_str::<Payment>(&text.body).ok())
+        .filter_map(|text| serde_json::from_slice::<Payment>(text.body.as_bytes()).ok())
         .filter_map(|payment| Some(payment.member_details?.hex()))
         .collect();
     texts.retain(|text| !details.contains(&text.hash));

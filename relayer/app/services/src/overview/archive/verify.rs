@@ -93,14 +93,19 @@ pub(super) fn is_intact(text: &TextRow) -> bool {
 /// Finds an invitee who isn't at their place in the list that their batch names by its hash.
 fn first_unlisted(archive: &Archive) -> Option<&InviteeRow> {
     let lists: HashMap<&String, ListRecord> = (archive.texts.iter())
-        .filter_map(|text| Some((&text.hash, serde_json::from_str(&text.body).ok()?)))
+        .filter_map(|text| {
+            Some((
+                &text.hash,
+                serde_json::from_slice(text.body.as_bytes()).ok()?,
+            ))
+        })
         .collect();
     let public_names: HashMap<Reference, String> = (archive.texts.iter())
         .filter(|text| text.kind == TextKind::Record.as_str())
         .filter_map(|text| {
             Some((
                 Reference::from_hex(&text.hash)?,
-                serde_json::from_str(&text.body).ok()?,
+                serde_json::from_slice(text.body.as_bytes()).ok()?,
             ))
         })
         .collect();
@@ -149,7 +154,7 @@ pub(super) fn count_missing(cx: Context<'_>, group: &Group, archive: &Archive) -
         .iter()
         .filter(|reference| !failed.contains_key(reference));
     let receipts = needed.filter_map(|reference| {
-        let payment: Payment = serde_json::from_str(texts.get(reference)?).ok()?;
+        let payment: Payment = serde_json::from_slice(texts.get(reference)?.as_bytes()).ok()?;
         Some(payment.receipt?.1)
     });
     let receipts: Vec<_> = receipts.collect();

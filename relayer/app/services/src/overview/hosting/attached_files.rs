@@ -40,8 +40,10 @@ async fn receipt_names(db: &Database) -> sqlx::Result<HashMap<String, String>> {
         r#"SELECT body FROM private_texts WHERE kind = 'record' AND body LIKE '%"receipt":[%'"#,
     );
     let records: Vec<String> = query.fetch_all(db.readers()).await?;
-    let receipts = records
-        .iter()
-        .filter_map(|json| serde_json::from_str::<Payment>(json).ok()?.receipt);
+    let receipts = records.iter().filter_map(|json| {
+        serde_json::from_slice::<Payment>(json.as_bytes())
+            .ok()?
+            .receipt
+    });
     Ok(receipts.map(|(name, file)| (file.hex(), name)).collect())
 }

@@ -79,7 +79,7 @@ pub(super) async fn mentions(
     let mut mentions = Vec::new();
     let mut amounts = HashMap::new();
     for (register, hash, body, at) in records {
-        let record: Value = serde_json::from_str(&body).unwrap_or_default();
+        let record: Value = serde_json::from_slice(body.as_bytes()).unwrap_or_default();
         let seat = subject.seat.seat;
         let mut connection = db.readers().acquire().await?;
         let in_joint_books =
@@ -98,7 +98,8 @@ pub(super) async fn mentions(
             .bind(subject.address())
             .fetch_optional(db.readers())
             .await?;
-    let lines: Value = serde_json::from_str(&statement.unwrap_or_default()).unwrap_or_default();
+    let lines: Value =
+        serde_json::from_slice(statement.unwrap_or_default().as_bytes()).unwrap_or_default();
     mentions.extend(paid_in(subject, &lines, BooksMentionKind::BankStatement));
     Ok(mentions)
 }

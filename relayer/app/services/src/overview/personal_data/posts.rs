@@ -33,7 +33,7 @@ impl OwnPost {
             thread: post.thread.clone(),
             at: rfc3339(post.at),
             text: post.text.clone(),
-            details: serde_json::from_str(&post.details).ok(),
+            details: serde_json::from_slice(post.details.as_bytes()).ok(),
             download: (post.kind == Kind::File).then(|| format!("{origin}/files/{}", post.id)),
         }
     }
@@ -75,7 +75,7 @@ fn with_labels(mut answer: Post) -> Post {
         choice: u32,
         poll: Details,
     }
-    let stored = serde_json::from_str::<Stored>(&answer.details);
+    let stored = serde_json::from_slice::<Stored>(answer.details.as_bytes());
     let labels = stored.map(|Stored { choice, poll }| {
         let indexes = poll.chosen(choice);
         indexes

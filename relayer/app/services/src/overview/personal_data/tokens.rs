@@ -73,7 +73,7 @@ async fn signing_requests(
 ) -> sqlx::Result<Vec<(String, SigningRequest)>> {
     let mut requests = Vec::new();
     for (id, body) in values(db, "signing", group).await? {
-        if let Ok(request) = serde_json::from_str::<SigningRequest>(&body)
+        if let Ok(request) = serde_json::from_slice::<SigningRequest>(body.as_bytes())
             && request.group == group
         {
             requests.push((id, request));
@@ -99,7 +99,7 @@ pub(super) async fn own_requests(db: &Database, subject: Subject<'_>) -> sqlx::R
 pub(super) async fn sessions(cx: Context<'_>, wallet: &str) -> sqlx::Result<Vec<OwnSession>> {
     let mut sessions = Vec::new();
     for (_, body) in values(cx.db, "session", wallet).await? {
-        let session: Value = serde_json::from_str(&body).unwrap_or_default();
+        let session: Value = serde_json::from_slice(body.as_bytes()).unwrap_or_default();
         let device = &session["device"];
         if device["wallet"] == wallet {
             sessions.push(OwnSession {
@@ -129,7 +129,7 @@ pub(super) async fn to_erase(
     }
     // These may be for any group, so a name alone could be somebody else's.
     for (id, body) in values(db, "unsent", "").await? {
-        if let Ok(form) = serde_json::from_str::<Form>(&body)
+        if let Ok(form) = serde_json::from_slice::<Form>(body.as_bytes())
             && (Some(form.browser.as_str()) == browser
                 || subject.keys().contains(&form.wallet.as_str())
                 || form.mentions(email))
@@ -145,7 +145,7 @@ pub(super) async fn to_erase(
 async fn plans(db: &Database, group: &str) -> sqlx::Result<Vec<String>> {
     let mut ids = Vec::new();
     for (id, body) in values(db, "planned-group", "").await? {
-        if let Ok(planned) = serde_json::from_str::<Planned>(&body)
+        if let Ok(planned) = serde_json::from_slice::<Planned>(body.as_bytes())
             && planned.address().is_ok_and(|address| address == group)
         {
             ids.push(id);

@@ -97,5 +97,7 @@ pub(super) fn bodies() -> Result<Vec<Body>> {
     for code in REFUSALS {
         all.push(json!({ "result": { "refused": { "code": code, "reason": "any text" } } }));
     }
-    Ok(serde_json::from_str(&Value::from(all).to_string())?)
+    Ok(serde_json::from_slice(
+        Value::from(all).to_string().as_bytes(),
+    )?)
 }

@@ -70,7 +70,7 @@ pub async fn outgoing(
     after: &str,
 ) -> Result<Option<(Vec<Attachment>, String)>, Error> {
     let epoch = link.position.sent.epoch;
-    let cursor = serde_json::from_str(after).ok();
+    let cursor = serde_json::from_slice(after.as_bytes()).ok();
     let cursor = cursor.filter(|cursor: &Cursor| cursor.epoch == epoch);
     let mut cursor = cursor.unwrap_or_else(|| Cursor {
         epoch,

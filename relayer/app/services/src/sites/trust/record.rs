@@ -84,7 +84,7 @@ pub fn describe(ballot: &UpstreamBallot) -> String {
 impl VoteRecord {
     /// The error quotes nothing from the text, which another site may have written.
     pub fn parse(text: &str) -> Result<Self, String> {
-        serde_json::from_str(text).map_err(|error| {
+        serde_json::from_slice(text.as_bytes()).map_err(|error| {
             let (line, column) = (error.line(), error.column());
             format!("the record can't be read at line {line}, column {column}")
         })

@@ -170,7 +170,7 @@ async fn text_to_send(env: Env<'_>, link: &LinkStatus, vote: &Source) -> Result<
     }
     let totals = VoteRecord {
         ballots: Ballots::Withheld(hash(&whole)),
-        ..serde_json::from_str(&whole).map_err(damaged)?
+        ..serde_json::from_slice(whole.as_bytes()).map_err(damaged)?
     };
     serde_json::to_string(&totals).map_err(damaged)
 }

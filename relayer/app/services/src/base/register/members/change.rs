@@ -103,7 +103,7 @@ impl ChangeRow {
     pub(crate) fn parsed(&self) -> Option<ListChange> {
         Some(ListChange {
             member: SeatId(self.number),
-            change: serde_json::from_str(&self.change).ok()?,
+            change: serde_json::from_slice(self.change.as_bytes()).ok()?,
         })
     }
 

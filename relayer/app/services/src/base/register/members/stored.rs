@@ -62,7 +62,8 @@ impl StoredList {
             "SELECT value FROM books_settings WHERE grp = $1 AND name = 'joining-dates'",
         );
         let dates: Option<String> = dates.bind(group).fetch_optional(db.readers()).await?;
-        stored.joining_dates = serde_json::from_str(&dates.unwrap_or_default()).unwrap_or_default();
+        stored.joining_dates =
+            serde_json::from_slice(dates.unwrap_or_default().as_bytes()).unwrap_or_default();
         Ok(stored)
     }
 

@@ -136,7 +136,7 @@ impl Details {
 
     /// Returns `None` if the poll was deleted.
     pub(crate) fn parse(stored: &str) -> Option<Self> {
-        serde_json::from_str(stored).ok()
+        serde_json::from_slice(stored.as_bytes()).ok()
     }
 
     /// Returns the details to store, with more choices that name no member.

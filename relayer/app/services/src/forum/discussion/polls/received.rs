@@ -46,7 +46,7 @@ pub(super) async fn load(db: &Database, group: &Group, poll: i64) -> sqlx::Resul
     let rows: Vec<(String, String)> = query.fetch_all(db.readers()).await?;
     let mut all = Vec::new();
     for (home, details) in BTreeMap::from_iter(rows) {
-        let shared: SharedAnswers = serde_json::from_str(&details).unwrap_or_default();
+        let shared: SharedAnswers = serde_json::from_slice(details.as_bytes()).unwrap_or_default();
         let author = Author {
             home,
             ..Author::default()

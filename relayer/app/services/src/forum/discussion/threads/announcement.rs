@@ -35,7 +35,7 @@ impl Announcement {
     }
 
     pub(super) fn of(post: &Post) -> Self {
-        serde_json::from_str(&post.details).unwrap_or_default()
+        serde_json::from_slice(post.details.as_bytes()).unwrap_or_default()
     }
 }
 

@@ -49,7 +49,7 @@ pub async fn note_proposal(
 }
 
 fn proposal_of<'g>(group: &'g Group, note: &Post) -> Option<&'g Proposal> {
-    let details: serde_json::Value = serde_json::from_str(&note.details).ok()?;
+    let details: serde_json::Value = serde_json::from_slice(note.details.as_bytes()).ok()?;
     let hash = details["hash"]
         .as_str()
         .and_then(|hex| HexBinary::from_hex(hex).ok());

@@ -41,7 +41,7 @@ pub enum Assignee {
 
 impl Task {
     pub(super) fn of(post: &Post) -> Option<Self> {
-        serde_json::from_str(&post.details).ok()
+        serde_json::from_slice(post.details.as_bytes()).ok()
     }
 
     pub fn is_open(&self) -> bool {

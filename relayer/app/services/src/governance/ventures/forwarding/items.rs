@@ -64,7 +64,7 @@ pub(super) async fn received(
     let rows: Vec<(String, String)> = query.fetch_all(db.readers()).await?;
     let parsed = rows
         .into_iter()
-        .filter_map(|(key, body)| Some((key, serde_json::from_str(&body).ok()?)));
+        .filter_map(|(key, body)| Some((key, serde_json::from_slice(body.as_bytes()).ok()?)));
     Ok(parsed.collect())
 }
 

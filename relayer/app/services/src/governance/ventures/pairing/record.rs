@@ -163,5 +163,5 @@ pub async fn unfinished_pairings(cx: Context<'_>) -> Result<Vec<String>, Error> 
 }
 
 fn decode(body: &str) -> Result<Pairing, sqlx::Error> {
-    serde_json::from_str(body).map_err(|error| sqlx::Error::Decode(error.into()))
+    serde_json::from_slice(body.as_bytes()).map_err(|error| sqlx::Error::Decode(error.into()))
 }

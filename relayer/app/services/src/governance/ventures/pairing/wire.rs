@@ -232,7 +232,7 @@ impl SignedNote {
         let text = signed_text(&self.note);
         check_text_signature(&wallet_signature(&signature), &text)
             .map_err(|_| malformed("the note's signature is invalid".to_owned()))?;
-        let note: Note = serde_json::from_str(&self.note).map_err(|error| {
+        let note: Note = serde_json::from_slice(self.note.as_bytes()).map_err(|error| {
             let place = error.column();
             malformed(format!("the note can't be read at character {place}"))
         })?;

@@ -291,7 +291,9 @@ impl Parts {
             relayer_account: self.keys.relayer_address.clone(),
         };
         home.announce(&running)?;
-        let setup_link = (settings.founders.is_empty())
+        // A host's link sets a site up too, without adding a founder.
+        let host = (relay.site()).and_then(|site| site.registers.restrictions.host());
+        let setup_link = (settings.founders.is_empty() && host.is_none())
             .then(|| SetupLink::keep_or_renew(&home, url))
             .transpose()?;
         Ok((relay, running, setup_link))

@@ -208,6 +208,19 @@ fn the_host_confirms_the_clock_on_her_page() {
     assert!(!host.open("/host").html.contains("Is the date above right?"));
 }
 
+#[test]
+fn a_site_that_has_a_host_offers_no_setup_link() {
+    let mut site = site_with_address();
+    assert!(site.started["setup_link_file"].is_string());
+    let link = path_of(&text(&site.json(&["site", "host-link"])["link"]));
+    let mut host = signed_in(&site, 1);
+    assert_eq!(host.send(&link, "become-host", &[]).path, "/host");
+
+    site.kill();
+    site.restart();
+    assert!(site.started["setup_link_file"].is_null());
+}
+
 /// Restarts the site with a group in `dropped_groups`.
 fn drop_group(site: &mut Site, group: &str) {
     site.kill();

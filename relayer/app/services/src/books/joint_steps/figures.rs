@@ -159,6 +159,6 @@ pub async fn joint_summary(cx: Context<'_>, joint: &Group) -> Result<Option<Join
         return Ok(None);
     };
     let free = available(cx, joint, &books.denom).await?;
-    summary.reserved = summary.available.saturating_sub(free.amount);
+    summary.reserved = summary.available.saturating_sub(free.amount.amount);
     Ok(Some(summary))
 }

@@ -121,7 +121,7 @@ async fn announcement(
     let path = results_path(group, meeting);
     let mut notice = Notice::update(cx, group, results.key, title, path, results.signed_at);
     notice.mail.delivery = Delivery::Always;
-    notice.mail.facts = results.lines;
+    notice.mail.facts = results.in_room;
     Ok(Some(notice))
 }
 

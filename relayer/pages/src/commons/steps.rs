@@ -136,8 +136,8 @@ pub(super) fn build<'v>(
             Some(FormCommand::PayWithinLimit(aggregate.head.id))
         });
     }
-    let mut unproposed = hub.to_sign(&unsigned.head).into_iter();
-    if let Some(own) = unproposed.find(|aggregate| groups.contains(&aggregate.group)) {
+    let mut unproposed = hub.to_sign(&aggregate.head).into_iter();
+    if let Some(own) = unproposed.find(|signer| groups.contains(&signer.group)) {
         // A cost that the treasurer can approve alone rarely needs a vote.
         let payment = hub.payment_within_limit(&aggregate.head, own.cooperative);
         let fold = payment.map(|_| req.t("submit-put-to-vote"));

@@ -218,7 +218,7 @@ fn offer<'r>(
         "isAutomatic": is_returning && req.posted.is_empty() && !req.query_param("continue").is_empty(),
         "proof": (!has_secret).then(|| json!({
             "text": READING_TEXT,
-            "cookie": format!("{}{PROOF_COOKIE}", req.site.cookie_prefix(&req.headers)),
+            "cookie": format!("{}{PROOF_COOKIE}", req.sent_to().cookie_prefix()),
         })),
         "incomplete": req.t("invitation-link-incomplete"),
         "replaced": req.t("invitation-link-replaced"),

@@ -6,6 +6,7 @@ use std::collections::HashSet;
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::notices::{Kind, Notice, news};
+use folkmoot_services::secret::id_of;
 use folkmoot_services::subscriptions::links::{self, Owner};
 
 use super::inbox;
@@ -82,7 +83,7 @@ fn feed(req: &RequestContext, title: String, notices: Vec<Notice>) -> Answer {
         key: if is_news(&notice) {
             notice.key
         } else {
-            format!("inbox/{}", crate::site::token::id_of(&notice.key))
+            format!("inbox/{}", id_of(&notice.key))
         },
         title: notice.headline,
         path: notice.path,

@@ -165,7 +165,29 @@ async fn of_meeting<'a>(
     }))
 }
 
-/// Gives each motion's current state, because a vote that passed may since have been vetoed, or await its transfer.
+/// Returns a line for each vote. A motion gets its current state, because it may since have been vetoed, or await its
+/// transfer.
+pub(crate) async fn result_lines(
+    cx: Context<'_>,
+    group: &Group,
+    results: &Results,
+) -> Result<Vec<String>, Error> {
+    let words = cx.words;
+    let ids = results.on_site.iter();
+    let motions: Vec<_> = ids.filter_map(|id| group.proposal(*id)).collect();
+    state::load_in(cx, group, &motions).await?;
+    let mut lines = results.in_room.clone();
+    for motion in &motions {
+        let title = words.foreign(&motion.view.title);
+        let outcome = words.capitalised(&state::of(cx, group, motion).in_full);
+        lines.push(format!("{title}: {outcome}."));
+    }
+    if lines.is_empty() {
+        lines.push(say!(words, "room-no-votes"));
+    }
+    Ok(lines)
+}
+
 pub async fn about_results(
     cx: Context<'_>,
     group: &Group,
@@ -173,20 +195,9 @@ pub async fn about_results(
     results: &Results,
 ) -> Result<Written, Error> {
     let words = cx.words;
-    let ids = results.on_site.iter();
-    let motions: Vec<_> = ids.filter_map(|id| group.proposal(*id)).collect();
-    state::load_in(cx, group, &motions).await?;
     let day = words.full_date(meeting.at);
     let mut paragraphs = vec![say!(words, "letter-results", day = day)];
-    paragraphs.extend_from_slice(&results.in_room);
-    for motion in &motions {
-        let title = words.foreign(&motion.view.title);
-        let outcome = words.capitalised(&state::of(cx, group, motion).in_full);
-        paragraphs.push(format!("{title}: {outcome}."));
-    }
-    if results.in_room.is_empty() && motions.is_empty() {
-        paragraphs.push(say!(words, "room-no-votes"));
-    }
+    paragraphs.extend(result_lines(cx, group, results).await?);
     let title = words.foreign(&meeting.title);
     Ok(Written {
         heading: say!(words, "letter-results-heading", title = title),

@@ -3,7 +3,7 @@
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::letters;
+use super::{letters, results};
 use crate::base::context::Context;
 use crate::base::error::Error;
 use crate::base::member_names::member_name;
@@ -106,6 +106,7 @@ pub(super) async fn for_attendee(reader: Reader<'_>, group: &Group) -> Result<Ve
     for found in recent::addressed_to_caller(cx, group, reader.mentions).await? {
         all.push(comment(reader, &found));
     }
+    all.extend(Box::pin(results::notices(cx, group, &called)).await?);
     all.extend(Box::pin(meetings::room::notices(cx, group, &called)).await?);
     for meeting in meetings::unsigned(cx, group).await? {
         let about = cx.words.foreign(&meeting.title);

@@ -21,6 +21,7 @@ mod outdated;
 mod oversight;
 mod plans;
 mod representatives;
+mod results;
 mod routine;
 mod silence;
 mod sources;

@@ -1,4 +1,4 @@
-//! Announces a room's results, and keeps each as a task until it has taken effect.
+//! Keeps each of a room's results as a task until it has taken effect.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::special_rules::Topic;
@@ -10,11 +10,10 @@ use folkmoot_words::{Words, say};
 use super::confirming::{FOLLOWED_FOR, Held, held_since};
 use super::follow_up::{FollowUp, Step};
 use super::types::Matter;
-use super::views::results;
 use super::wording::{describe_step, names};
 use crate::base::context::Context;
 use crate::base::error::Error;
-use crate::base::notices::notice::{Delivery, Notice, RECENT};
+use crate::base::notices::notice::{Delivery, Notice};
 use crate::base::paths;
 use crate::base::register::members::MemberList;
 use crate::books::require_statement;
@@ -26,8 +25,6 @@ use crate::signing::deciding::offices::office_of;
 
 /// How long after the minutes every voter is asked to start a confirmation that nobody has started.
 const GRACE: Seconds = Seconds::days(7);
-/// How many of the latest members' meetings are checked for newly signed minutes.
-const ANNOUNCED_MEETINGS: usize = 5;
 
 /// `called` are all of the group's meetings.
 pub(crate) async fn notices(
@@ -36,13 +33,6 @@ pub(crate) async fn notices(
     called: &[Meeting],
 ) -> Result<Vec<Notice>, Error> {
     let mut all = Vec::new();
-    let past = called
-        .iter()
-        .rev()
-        .filter(|meeting| meeting.has_begun(cx) && meeting.office().is_none());
-    for meeting in past.take(ANNOUNCED_MEETINGS) {
-        all.extend(announcement(cx, group, meeting).await?);
-    }
     if cx.membership_in(group).is_err() {
         return Ok(all);
     }
@@ -94,35 +84,13 @@ pub(crate) async fn notices(
     Ok(all)
 }
 
-fn results_path(group: &Group, meeting: &Meeting) -> String {
+pub(crate) fn results_path(group: &Group, meeting: &Meeting) -> String {
     let page = paths::meeting(group.address(), meeting.id);
     if meeting.is_in_room() {
         format!("{page}/results")
     } else {
         page
     }
-}
-
-/// Also announces the results of a meeting that voted on the site.
-async fn announcement(
-    cx: Context<'_>,
-    group: &Group,
-    meeting: &Meeting,
-) -> Result<Option<Notice>, Error> {
-    let signed = results(cx, group, meeting).await?;
-    let Some(results) = signed.filter(|signed| cx.now() < RECENT.after(signed.signed_at)) else {
-        return Ok(None);
-    };
-    let title = say!(
-        cx.words,
-        "room-results-of",
-        title = cx.words.foreign(&meeting.title)
-    );
-    let path = results_path(group, meeting);
-    let mut notice = Notice::update(cx, group, results.key, title, path, results.signed_at);
-    notice.mail.delivery = Delivery::Always;
-    notice.mail.facts = results.in_room;
-    Ok(Some(notice))
 }
 
 /// Returns the address of the form for the dues, filled in with a room's decision.

@@ -4,6 +4,7 @@
 //! and check the status and text with `shows`. `vote` and `prepare` act as the vote form's script does.
 
 mod blocking;
+mod forms;
 mod repeats;
 mod voting;
 mod wallets;
@@ -17,6 +18,7 @@ use reqwest::redirect::Policy;
 use serde_json::Value;
 
 pub use self::blocking::Visitor;
+pub use self::forms::{form, upload};
 pub use self::repeats::repeating;
 use super::http;
 use super::keys::{key_of, sign_text};

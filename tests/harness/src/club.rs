@@ -2,12 +2,21 @@
 //!
 //! Its first person is the founder, treasurer and secretary. Its second has no office, and its third is the chair.
 //! [`NewClub`] describes it. With a browser, `create` it, have the others `join`, and have everybody `confirm_officers`.
+//! `Club` is a running site with one group.
 
+#[cfg(feature = "site")]
+mod joining;
+#[cfg(feature = "site")]
+mod members;
+#[cfg(feature = "site")]
+mod running;
 #[cfg(feature = "site")]
 mod steps;
 
 use std::collections::BTreeMap;
 
+#[cfg(feature = "site")]
+pub use self::running::Club;
 #[cfg(feature = "site")]
 pub use self::steps::{confirm_officers, join, link_in, mail_invitations, open_invitation};
 use crate::keys::key_of;

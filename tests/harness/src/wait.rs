@@ -1,4 +1,4 @@
-//! Waits for work that another process does, in a test that isn't async.
+//! Waits for work that another process or task does.
 
 use std::time::{Duration, Instant};
 
@@ -29,6 +29,17 @@ pub fn until_ok<T>(mut look: impl FnMut() -> Result<T, String>) -> T {
 #[track_caller]
 pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     until_ok(|| look().ok_or_else(|| format!("it never happened that {what}")))
+}
+
+/// Like [`until`], in an async test. `what` completes the sentence "still waiting for".
+pub async fn wait_for(what: &str, mut is_done: impl AsyncFnMut() -> bool) {
+    let waiting = async {
+        while !is_done().await {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    let waited = tokio::time::timeout(Duration::from_secs(90), waiting).await;
+    assert!(waited.is_ok(), "still waiting for {what}");
 }
 
 /// Polls until a condition holds.

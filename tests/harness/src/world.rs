@@ -11,6 +11,7 @@
 mod chain;
 #[cfg(feature = "site")]
 mod daemon;
+mod outages;
 mod relayer;
 mod saved;
 
@@ -26,6 +27,7 @@ use folkmoot_localnet::{
 };
 use tempfile::TempDir;
 
+pub use self::outages::ClockWithOutages;
 pub use self::saved::{SavedFiles, SavedWorld};
 use super::builders::account;
 pub use super::builders::{DAY, DENOM};
@@ -40,6 +42,8 @@ pub struct World {
     pub chain: Handle,
     pub client: Client,
     pub clock: Arc<ManualClock>,
+    /// The same clock as a site sees it.
+    pub site_clock: Arc<ClockWithOutages>,
     pub folder: TempDir,
     pub http: reqwest::Client,
     chain_config: ChainConfig,
@@ -198,6 +202,7 @@ impl World {
         Self {
             chain,
             client,
+            site_clock: Arc::new(ClockWithOutages::new(Arc::clone(&clock))),
             clock,
             folder,
             chain_config,

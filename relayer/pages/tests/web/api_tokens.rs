@@ -6,12 +6,11 @@ use folkmoot_group::action::Action;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::SeatId;
+use harness::venture::{BARBECUE, Venture};
 use schemars::r#gen::SchemaGenerator;
 use serde_json::{Value, json};
 
 use super::api_groups::column;
-use super::partners::BARBECUE;
-use super::venture::Venture;
 use super::{Browser, Club, DAY, between, ethereum, signer};
 
 /// The POST routes that change nothing.

@@ -2,7 +2,7 @@
 
 use folkmoot_booth::Selection;
 
-use super::assembly::NAMES;
+use super::assembly::{NAMES, appoints_tellers, open_assembly, votes_in_secret};
 use super::coop::{Coop, corner_shop};
 use super::{Browser, Club, between};
 
@@ -65,7 +65,7 @@ async fn subscribe_four(club: &Club) {
 
 #[tokio::test]
 async fn a_delegates_ballot_also_visits_the_member_whom_it_represents() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     subscribe_four(&club).await;
     let fields = [("seat", "1"), ("until", "2026-03-01")];
     club.signs("Fay", "do/delegate", "review", &fields).await;
@@ -106,8 +106,8 @@ async fn a_ballot_in_an_election_costs_one_visit_and_the_others_are_still_remind
 
 #[tokio::test]
 async fn a_secret_ballot_costs_one_visit() {
-    let club = Club::assembly(&["notice-for-statement"]).await;
-    club.appoints_tellers().await;
+    let club = open_assembly(&["notice-for-statement"]).await;
+    appoints_tellers(&club).await;
     subscribe_four(&club).await;
     let page = "proposals/3";
     let title = [("title", "Sundays")];
@@ -119,8 +119,7 @@ async fn a_secret_ballot_costs_one_visit() {
     club.skip(1).await;
     for (seat, name) in (1..=2).zip(NAMES) {
         let before = visits(&club).await;
-        club.votes_in_secret(name, page, seat, &Selection::Yes)
-            .await;
+        votes_in_secret(&club, name, page, seat, &Selection::Yes).await;
         assert_eq!(visits(&club).await - before, 1, "{name}");
     }
 }

@@ -1,14 +1,14 @@
 //! Everybody who owes a group or its member is told where to send the money.
 
+use harness::browser::{form, upload};
+use harness::venture::at;
+use harness::venture::books::{PAY_SHARE, follow};
 use serde_json::{Value, json};
 
-use super::books::{form, upload};
 use super::coop::Coop;
-use super::joint_steps::{PAY_SHARE, follow};
 use super::remote_steps::save_page;
 use super::transfer::{IMPORT, new_host};
 use super::two_sites::TwoSites;
-use super::venture::at;
 use super::{Browser, DAY, ethereum};
 
 const SIGN: &str = "Check and sign the group&#39;s bank account";

@@ -1,16 +1,16 @@
 //! Real amounts on the pages, between two sites, and after a partner's restore.
 
+use harness::browser::form;
+use harness::venture::books::{
+    CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_plain, follow, import, pay, today,
+};
+use harness::venture::{Backup, Venture, at};
 use serde_json::json;
 
 use super::board::send_filled_in;
-use super::books::form;
-use super::joint_steps::{
-    CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_plain, follow, import, pay, today,
-};
 use super::partner_checks::{funded, request_payment};
-use super::remote_steps::{Backup, save_page};
+use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 pub(super) const DIFFERENCE: &str = "Sort out a difference at the bank";

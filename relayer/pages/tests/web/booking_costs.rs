@@ -1,12 +1,12 @@
 //! A booking has one cost on every page, and the books say which booking a payment was for.
 
 use folkmoot_services::secret::random_token;
+use harness::venture::at;
+use harness::venture::books::pay;
 
-use super::joint_steps::pay;
 use super::remote_steps::save_page;
-use super::shared_resources::record;
+use super::shared_resources::{book, conclude, hub_of, record};
 use super::sharing_terms::{PAY, sharing};
-use super::venture::at;
 use super::{Browser, between};
 
 pub(super) const LIMITS: [(&str, &str); 2] = [("limit", "200"), ("limit-pays", "on")];
@@ -45,7 +45,7 @@ pub(super) async fn assert_position(
 async fn a_booking_with_damage_costs_the_same_everywhere_and_is_paid_once() {
     let (site, mut hikers, mut swimmers, _) = Box::pin(sharing(&LIMITS)).await;
     let truck = offer_truck(&mut hikers[0]).await;
-    let booking = site.book(&truck, 2, &mut swimmers[1]).await;
+    let booking = book(&site, &truck, 2, &mut swimmers[1]).await;
     for (step, fields) in [
         ("booking_handed_over", &[][..]),
         ("booking_returned", &[("damage", "60")][..]),
@@ -79,7 +79,7 @@ async fn a_booking_with_damage_costs_the_same_everywhere_and_is_paid_once() {
     let vote = sue.open(&booking).await.prepare("put-to-vote", &[]).await;
     vote.awaits_signature();
     site.act(sam, &booking, PAY, &[]).await;
-    site.conclude().await;
+    conclude(&site).await;
     sue.sign().await.shows(409, "the books already have this");
     assert_position(
         sam,
@@ -108,7 +108,7 @@ async fn a_booking_states_its_fee_before_it_is_cancelled_and_is_free_for_the_own
     let (site, mut hikers, mut swimmers, _) = Box::pin(sharing(&LIMITS)).await;
     let truck = offer_truck(&mut hikers[0]).await;
     let sue = &mut swimmers[1];
-    let day = site.hub().unwrap().now().unwrap() + chrono::TimeDelta::days(2);
+    let day = hub_of(&site).unwrap().now().unwrap() + chrono::TimeDelta::days(2);
     let day = day.format("%F").to_string();
     let backwards = format!("{truck}?begins={day}T12:00&ends={day}T10:00");
     sue.open(&backwards)
@@ -116,7 +116,7 @@ async fn a_booking_states_its_fee_before_it_is_cancelled_and_is_free_for_the_own
         .shows(422, "The end must be after the start.")
         .lacks("does not end");
 
-    let booking = site.book(&truck, 2, sue).await;
+    let booking = book(&site, &truck, 2, sue).await;
     let owner = hikers[0].open(&booking).await;
     owner.shows(200, "Cancel without a fee");
     // Her page was loaded before the fee began to apply.
@@ -129,6 +129,6 @@ async fn a_booking_states_its_fee_before_it_is_cancelled_and_is_free_for_the_own
     record(sue, &booking, "booking_cancelled", &[("fee", "1250")]).await;
     sue.shows(200, "Swimmers: $12.50");
 
-    let own = site.book(&truck, 2, &mut hikers[1]).await;
+    let own = book(&site, &truck, 2, &mut hikers[1]).await;
     hikers[1].open(&own).await.shows(200, "Truck").lacks("$25");
 }

@@ -1,37 +1,15 @@
 //! The books: income, repayments, bank details and statements.
 
+use harness::browser::{form, upload};
 use harness::club::NewClub;
+use harness::setup::array;
 
 use super::coop::Coop;
-use super::setup::array;
 use super::{Browser, DAY, between};
-
-/// Returns the ID of the first form on the page whose ID starts with this.
-pub(super) fn form(browser: &Browser, kind: &str) -> String {
-    format!(
-        "{kind}{}",
-        between(&browser.html, &format!("id=\"form-{kind}"), "\"")
-    )
-}
 
 pub(super) async fn confirm(coop: &Coop, member: &mut Browser) {
     let id = form(member.open(&coop.at("books")).await, "confirm-entry");
     coop.act(member, "books", &id, &[]).await;
-}
-
-pub(super) async fn upload<'b>(
-    browser: &'b mut Browser,
-    fields: &[(&str, &str)],
-    content: &str,
-) -> &'b mut Browser {
-    let csrf = browser.cookies["folkmoot-csrf"].clone();
-    browser
-        .upload(
-            &[&[("csrf", csrf.as_str())], fields].concat(),
-            "scan.csv",
-            content,
-        )
-        .await
 }
 
 pub(super) const DUES: [(&str, &str); 4] = [

@@ -5,13 +5,13 @@ use folkmoot_api::books::{Cancellation, denom};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::ProposalId;
+use harness::browser::{form, upload};
+use harness::venture::books::{CONFIRM, assert_balance, follow};
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
 use super::between;
-use super::books::{form, upload};
 use super::books_steps::{Books, column};
-use super::joint_steps::{CONFIRM, assert_balance, follow};
-use super::venture::{Venture, at};
 
 const GPS: &[u8] = b"48.8584N 2.2945E";
 

@@ -4,12 +4,13 @@ use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::SeatId;
+use harness::browser::{form, upload};
+use harness::venture::{Venture, at};
 use serde_json::json;
 
-use super::books::{DUES, form, upload};
+use super::books::DUES;
 use super::books_api::submit;
 use super::coop::Coop;
-use super::venture::{Venture, at};
 use super::{Browser, Club, ethereum};
 
 async fn propose(club: &Club, member: &Browser, name: &str, group: &str, action: Action) {

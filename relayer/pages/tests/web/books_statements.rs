@@ -1,11 +1,11 @@
 //! Bank statements: the reader's questions, and how rows are matched with the books.
 
+use harness::browser::upload;
+use harness::venture::books::today;
 use serde_json::{Value, json};
 
 use super::between;
-use super::books::upload;
 use super::books_steps::{Books, column};
-use super::joint_steps::today;
 
 const IMPORT: [(&str, &str); 1] = [("form", "import-statement")];
 

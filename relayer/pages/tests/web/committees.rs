@@ -2,26 +2,24 @@
 
 use folkmoot_api::funding::CycleBudget;
 use folkmoot_group::msg::SubgroupView;
+use harness::venture::{Venture, at};
 
 use super::joint_updates::is_told;
 use super::plain_words::crawl;
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
-impl Venture {
-    /// Waits until the site serves a group's newest committee, and returns its address.
-    pub(super) async fn committee_of(&self, parent: &str, member: &Browser) -> String {
-        let query = serde_json::json!({ "subgroups": {} });
-        let client = &self.club.world.client;
-        let found: Vec<SubgroupView> = client.smart(parent, &query).await.unwrap();
-        let address = found.last().unwrap().group.clone();
-        let path = format!("/api/v1/groups/{address}/meetings");
-        let is_served = async || member.api_get(&path).await.0 == 200;
-        self.club
-            .while_polling(self.club.world.until("it is served", is_served))
-            .await;
-        address
-    }
+/// Waits until the site serves a group's newest committee, and returns its address.
+pub(super) async fn committee_of(site: &Venture, parent: &str, member: &Browser) -> String {
+    let query = serde_json::json!({ "subgroups": {} });
+    let client = &site.club.world.client;
+    let found: Vec<SubgroupView> = client.smart(parent, &query).await.unwrap();
+    let address = found.last().unwrap().group.clone();
+    let path = format!("/api/v1/groups/{address}/meetings");
+    let is_served = async || member.api_get(&path).await.0 == 200;
+    site.club
+        .while_polling(site.club.world.until("it is served", is_served))
+        .await;
+    address
 }
 
 #[tokio::test]
@@ -46,7 +44,7 @@ pub(crate) async fn a_committee_of_ticked_members_spends_a_budget_and_returns_th
     site.submit(&mut hikers[0], &site.hikers, "committee", &fields)
         .await;
     site.decide(&site.hikers, &mut hikers, "yes").await;
-    let trails = site.committee_of(&site.hikers, &hikers[1]).await;
+    let trails = committee_of(&site, &site.hikers, &hikers[1]).await;
     is_told(&site, &mut hikers[2], &["You are on the committee Trails"]).await;
     assert!(!site.club.world.raw_state(&trails).await.contains("Hedy"));
     sam.open(&at(&trails, "seats"))
@@ -65,7 +63,7 @@ pub(crate) async fn a_committee_of_ticked_members_spends_a_budget_and_returns_th
         .await
         .shows(200, "$300 left of $300");
 
-    let terms = super::venture::TERMS;
+    let terms = harness::venture::TERMS;
     let plan = site.plan(&mut sam, &site.swimmers, &terms).await;
     let link = plan.links[0].rsplit('/').next().unwrap();
     let answer = format!("/api/v1/groups/{trails}/partner-links");
@@ -167,7 +165,7 @@ async fn funded_from_a_round() -> (Venture, [Browser; 3], String) {
     site.submit(&mut hikers[0], club, "committee", &fields)
         .await;
     site.decide(club, &mut hikers, "yes").await;
-    let trails = site.committee_of(club, &hikers[1]).await;
+    let trails = committee_of(&site, club, &hikers[1]).await;
     let payment = [
         ("title", "Signposts"),
         ("amount", "120"),

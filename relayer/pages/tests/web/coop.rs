@@ -1,10 +1,9 @@
 //! A co-op that Eve creates in the wizard, for the tests of invitations, privacy, recovery and the books.
 
 use folkmoot_group::msg::{GroupView, QueryMsg};
-use harness::club::NewClub;
+use harness::club::{NewClub, link_in};
+use harness::setup::{Part, Parts, Setup, array};
 
-use super::joining::link_in;
-use super::setup::{Part, Parts, Setup, array};
 use super::{Browser, Club, DAY, between};
 
 pub(super) const LIST: &str =
@@ -17,25 +16,20 @@ pub(super) struct Coop {
     pub(super) eve: Browser,
 }
 
-impl Parts for (Coop, [Browser; 3]) {
+impl Parts for Coop {
     fn into_parts(self) -> Vec<Part> {
-        let (coop, [ada, bo, cy]) = self;
-        vec![Part {
-            club: coop.club,
-            port: None,
-            groups: vec![coop.group],
-            browsers: vec![coop.eve, ada, bo, cy],
-        }]
+        let mut parts = self.club.into_parts();
+        parts[0].groups.push(self.group);
+        parts[0].browsers.push(self.eve);
+        parts
     }
 
-    fn from_parts(parts: Vec<Part>) -> Self {
-        let [part] = array(parts);
-        let [group] = array(part.groups);
-        let [eve, members @ ..] = array::<_, 4>(part.browsers);
-        let mut club = part.club;
-        // The port is no longer reserved, so a restart needs a new one.
-        club.config.listen.set_port(0);
-        (Coop { club, group, eve }, members)
+    fn from_parts(mut parts: Vec<Part>) -> Self {
+        Self {
+            group: parts[0].groups.remove(0),
+            eve: parts[0].browsers.remove(0),
+            club: Club::from_parts(parts),
+        }
     }
 }
 
@@ -176,21 +170,5 @@ impl Coop {
         }
         self.wait(14 * DAY).await;
         self.at(&page)
-    }
-}
-
-impl Club {
-    /// Waits for mail that the web app sends in the background.
-    pub(super) async fn mails(&self, count: usize) -> Vec<String> {
-        let mut all = Vec::new();
-        let arriving = async {
-            while all.len() < count {
-                all.extend(self.mailbox.new_mail());
-                tokio::time::sleep(std::time::Duration::from_millis(5)).await;
-            }
-        };
-        let limit = std::time::Duration::from_secs(120);
-        tokio::time::timeout(limit, arriving).await.unwrap();
-        all
     }
 }

@@ -1,13 +1,13 @@
 //! Small corrections: a member's own name, a group's name, and withdrawing a joint proposal.
 
+use harness::browser::{form, upload};
+use harness::venture::books::{assert_plain, follow};
+use harness::venture::{Venture, at};
 use serde_json::json;
 
-use super::books::{form, upload};
 use super::coop::Coop;
-use super::joint_steps::{assert_plain, follow};
 use super::remote_steps::save_page;
 use super::transfer::{IMPORT, new_host};
-use super::venture::{Venture, at};
 use super::{Browser, between, ethereum};
 
 const WITHDRAW: &str = "Withdraw our proposal";

@@ -4,20 +4,21 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::DelegationView;
 use folkmoot_rules::SeatId;
 
+use super::assembly::open_assembly;
 use super::meetings::call;
 use super::motions::decide;
 use super::remote_steps::save_page;
-use super::{Club, DAY, signer};
+use super::{DAY, signer};
 
 #[tokio::test]
 async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let fields = [("seat", "1"), ("until", "2026-03-01")];
     club.signs("Lou", "do/delegate", "review", &fields).await;
-    club.visit("Kim", "delegations")
+    club.opens("Kim", "delegations")
         .await
         .shows(200, "at most 1 of");
-    club.visit("Kim", "do/delegate")
+    club.opens("Kim", "do/delegate")
         .await
         .shows(200, "at most 1 of")
         .send("review", &fields)
@@ -29,7 +30,7 @@ async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
 
 #[tokio::test]
 async fn a_delegation_covers_joint_decisions_by_default_and_the_delegate_is_told() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let mut eve = club.member("Eve").await;
     for (choice, procedures, scope) in [
         (
@@ -45,7 +46,7 @@ async fn a_delegation_covers_joint_decisions_by_default_and_the_delegate_is_told
             ("until", "2026-03-01"),
             ("procedure", choice),
         ];
-        club.visit("Lou", "do/delegate")
+        club.opens("Lou", "do/delegate")
             .await
             .send("review", &fields)
             .await
@@ -72,10 +73,10 @@ async fn a_delegation_covers_joint_decisions_by_default_and_the_delegate_is_told
 
 #[tokio::test]
 async fn sentences_give_a_members_number_only_if_she_has_a_namesake() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let fields = [("seat", "1"), ("until", "2026-03-01")];
     club.signs("Lou", "do/delegate", "review", &fields).await;
-    club.visit("Lou", "seats/8")
+    club.opens("Lou", "seats/8")
         .await
         .shows(200, "Delegates to Eve<")
         .lacks("8 (Lou)");
@@ -85,7 +86,7 @@ async fn sentences_give_a_members_number_only_if_she_has_a_namesake() {
         apprentice: false,
     };
     decide(&club, vec![appoint]).await;
-    club.visit("Lou", "proposals/2")
+    club.opens("Lou", "proposals/2")
         .await
         .shows(200, "ppoint Eve as a representative")
         .shows(200, "class=\"sentence\">appoint member 1 (Eve)");
@@ -93,14 +94,14 @@ async fn sentences_give_a_members_number_only_if_she_has_a_namesake() {
     let mut seat = signer("Max");
     seat.name = "Eve".to_owned();
     decide(&club, vec![Action::AdmitSeat { seat }]).await;
-    club.visit("Lou", "proposals/2")
+    club.opens("Lou", "proposals/2")
         .await
         .shows(200, "ppoint Eve (1) as a representative");
 }
 
 #[tokio::test]
 async fn the_ballot_and_the_minutes_say_whom_a_delegate_votes_for() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let mut eve = club.member("Eve").await;
     let start = club.world.now().await + 5 * DAY;
     let meeting = call(&mut eve, &club.group, start).await;
@@ -124,15 +125,15 @@ async fn the_ballot_and_the_minutes_say_whom_a_delegate_votes_for() {
     club.waits_until(start).await;
     let motion = "proposals/2";
     let vote_yes = async |name: &'static str| {
-        let mut voter = club.visit(name, motion).await;
+        let mut voter = club.opens(name, motion).await;
         voter.send("vote1", &[("choice", "yes")]).await;
         club.while_polling(voter.sign()).await;
     };
-    club.visit("Fay", motion)
+    club.opens("Fay", motion)
         .await
         .shows(200, "You are the delegate of Kim.");
     vote_yes("Kim").await;
-    club.visit("Fay", motion).await.lacks("the delegate of");
+    club.opens("Fay", motion).await.lacks("the delegate of");
     vote_yes("Fay").await;
     // Voting has started, so this comes too late for the motion.
     club.signs("Lou", "do/undelegate", "review", &[]).await;
@@ -144,7 +145,7 @@ async fn the_ballot_and_the_minutes_say_whom_a_delegate_votes_for() {
     eve.open(&club.at(motion))
         .await
         .shows(200, "You also voted on behalf of Lou.");
-    club.visit("Lou", motion)
+    club.opens("Lou", motion)
         .await
         .shows(200, "cast by delegate Eve");
     club.signs(

@@ -3,16 +3,16 @@
 use folkmoot_api::changes::{Bylaw, BylawChange};
 use folkmoot_rules::Ratio;
 
-use super::assembly::{BYLAWS, NAMES};
+use super::assembly::{BYLAWS, NAMES, approves, open_assembly};
 use super::coop::{Coop, corner_shop};
-use super::rules_editor::{review, save_bylaws, save_part};
+use super::rules_editor::{propose_edits, review, save_bylaws, save_part};
 use super::{Action, Browser, Club, DAY, between, charter};
 
 const ELECTION: &str = "proposals/2";
 
 /// Calls an election for two places, in which Eve, Fay and Gus stand.
 pub(super) async fn call(method: &str) -> Club {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let fields = [
         ("title", "Board"),
         ("places", "2"),
@@ -51,9 +51,9 @@ pub(super) async fn vote(club: &Club, page: &str, ballots: &[&str]) {
 #[tokio::test]
 async fn home_shows_an_election_while_nominations_are_open() {
     let (club, invitation) = (call("up-to").await, "or nominate somebody");
-    let mut hal = club.visit("Hal", ELECTION).await;
+    let mut hal = club.opens("Hal", ELECTION).await;
     hal.open("/").await.shows(200, invitation);
-    let mut candidate = club.visit("Eve", ELECTION).await;
+    let mut candidate = club.opens("Eve", ELECTION).await;
     candidate.open("/").await.lacks(invitation);
     club.skip(1).await;
     hal.open("/").await.lacks(invitation);
@@ -64,7 +64,7 @@ async fn an_election_seats_its_winner_and_a_tie_leads_to_a_run_off() {
     let club = call("up-to").await;
     club.signs("Eve", ELECTION, "nominate-candidate", &[("nominee", "4")])
         .await;
-    let mut hal = club.visit("Hal", ELECTION).await;
+    let mut hal = club.opens("Hal", ELECTION).await;
     hal.shows(200, "Nominated by Eve")
         .shows(200, "Accept and stand")
         .shows(200, "&#60;b&#62;Me")
@@ -133,14 +133,14 @@ async fn a_leader_without_a_majority_takes_office_after_a_run_off() {
     club.skip(1).await;
     vote(&club, ELECTION, &["12", "12", "13", "1", "1"]).await;
     club.skip(3).await;
-    club.visit("Hal", ELECTION)
+    club.opens("Hal", ELECTION)
         .await
         .shows(200, "Eve took office")
         .shows(200, "enough support for Fay")
         .shows(200, "at least 3 of the 5 ballots");
     vote(&club, "proposals/3", &["2"; 5]).await;
     club.skip(3).await;
-    club.visit("Hal", "proposals/3")
+    club.opens("Hal", "proposals/3")
         .await
         .shows(200, "Fay took office");
 }
@@ -152,7 +152,7 @@ async fn a_tie_below_the_quota_offers_another_election() {
     vote(&club, ELECTION, &["1", "2", "3", "1", "1"]).await;
     club.skip(3).await;
     let offer = "Call an election for the unfilled places";
-    let mut hal = club.visit("Hal", ELECTION).await;
+    let mut hal = club.opens("Hal", ELECTION).await;
     hal.shows(200, "Eve took office")
         .shows(200, "at least 2 of the 5 ballots")
         .shows(200, offer);
@@ -182,7 +182,7 @@ async fn a_blank_majority_rejects_all_the_candidates() {
             .await;
     }
     club.skip(3).await;
-    club.visit("Hal", ELECTION)
+    club.opens("Hal", ELECTION)
         .await
         .shows(200, "Nobody was elected")
         .shows(200, "3 ballots were blank")
@@ -202,14 +202,14 @@ async fn the_result_names_only_the_winners_who_took_office() {
     .await;
     club.skip(1).await;
     vote(&club, ELECTION, &["12"; 5]).await;
-    club.approves(3).await;
+    approves(&club, 3).await;
     club.skip(3).await;
-    club.visit("Hal", ELECTION)
+    club.opens("Hal", ELECTION)
         .await
         .shows(200, "Eve took office")
         .shows(200, "Not everybody who led")
         .lacks("Fay took office");
-    club.visit("Hal", "proposals/2/record")
+    club.opens("Hal", "proposals/2/record")
         .await
         .shows(200, "Elected: Eve")
         .lacks("Elected: Eve and Fay");
@@ -219,7 +219,7 @@ async fn the_result_names_only_the_winners_who_took_office() {
 async fn a_ranked_election_shows_its_rounds() {
     let club = call("stv").await;
     club.skip(1).await;
-    let mut eve = club.visit("Eve", ELECTION).await;
+    let mut eve = club.opens("Eve", ELECTION).await;
     eve.send("ballot", &[("candidate-1", "1"), ("candidate-2", "1")])
         .await
         .shows(422, "the rank 1 more than once");
@@ -235,8 +235,8 @@ async fn a_ranked_election_shows_its_rounds() {
 
 #[tokio::test]
 async fn a_member_is_told_of_their_recusal_and_voters_of_a_strange_ballot_box() {
-    let club = Club::assembly(&["bylaw-recusal"]).await;
-    club.visit("Eve", "proposals/1").await.lacks("standard");
+    let club = open_assembly(&["bylaw-recusal"]).await;
+    club.opens("Eve", "proposals/1").await.lacks("standard");
     club.signs(
         "Eve",
         "propose/remove",
@@ -244,11 +244,11 @@ async fn a_member_is_told_of_their_recusal_and_voters_of_a_strange_ballot_box() 
         &[("title", "Remove"), ("seat", "8")],
     )
     .await;
-    club.visit("Lou", "proposals/2")
+    club.opens("Lou", "proposals/2")
         .await
         .shows(200, "about you, so you have no vote")
         .lacks("form-vote");
-    club.visit("Eve", "proposals/2")
+    club.opens("Eve", "proposals/2")
         .await
         .shows(200, "Lou has no vote")
         .shows(200, "0 of 8 voted");
@@ -282,14 +282,14 @@ async fn a_member_is_told_of_their_recusal_and_voters_of_a_strange_ballot_box() 
         )
         .await;
     club.settles().await;
-    club.visit("Eve", "proposals/3")
+    club.opens("Eve", "proposals/3")
         .await
         .shows(200, "could report false results");
 }
 
 #[tokio::test]
 async fn the_bylaws_form_keeps_an_exact_share_that_was_not_edited() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let mut actions = club.actions_of(1).await;
     let [Action::AdoptBylaws(bylaws)] = actions.as_mut_slice() else {
         panic!("{actions:?}")
@@ -299,12 +299,12 @@ async fn the_bylaws_form_keeps_an_exact_share_that_was_not_edited() {
         .propose("Ann", &club.group, "A third", actions.clone())
         .await;
     club.settles().await;
-    club.approves(2).await;
-    let mut eve = club.visit("Eve", "propose/bylaws").await;
+    approves(&club, 2).await;
+    let mut eve = club.opens("Eve", "propose/bylaws").await;
     eve.shows(200, "value=\"34\"");
     save_part(&mut eve, &[("max-proxies", "2")]).await;
-    club.propose_edits(&mut eve).await;
-    club.approves(3).await;
+    propose_edits(&club, &mut eve).await;
+    approves(&club, 3).await;
     let view = club.world.contract(&club.group).bylaws().await.unwrap();
     let bylaws = view.bylaws.unwrap();
     assert_eq!(
@@ -370,7 +370,7 @@ async fn a_small_group_is_told_why_its_joint_votes_cannot_be_secret() {
 #[tokio::test]
 async fn first_bylaws_need_a_session_because_they_may_deploy_the_ballot_box() {
     let club = Club::open().await;
-    let mut eve = club.visit("Eve", "propose/bylaws").await;
+    let mut eve = club.opens("Eve", "propose/bylaws").await;
     save_bylaws(&mut eve, &BYLAWS).await;
     club.while_polling(review(&mut eve)).await;
     eve.shows(403, "Sign in");
@@ -381,7 +381,7 @@ async fn first_bylaws_need_a_session_because_they_may_deploy_the_ballot_box() {
 async fn candidacy(privacy: &str) -> (Coop, Browser) {
     let (coop, mut members) = Coop::with_members(privacy).await;
     save_bylaws(members[0].open(&coop.at("propose/bylaws")).await, &BYLAWS).await;
-    coop.club.propose_edits(&mut members[0]).await;
+    propose_edits(&coop.club, &mut members[0]).await;
     coop.wait(8 * DAY).await;
     coop.passes(&mut members, "").await;
     coop.wait(2 * DAY).await;
@@ -484,8 +484,8 @@ async fn a_small_consumer_cooperative_switches_to_open_elections_and_calls_one_f
 
 #[tokio::test]
 async fn a_group_without_tellers_is_offered_open_elections_and_keeps_its_other_bylaws() {
-    let club = Club::assembly(&["bylaw-elections", "bylaw-recusal"]).await;
-    club.visit("Eve", "propose/election")
+    let club = open_assembly(&["bylaw-elections", "bylaw-recusal"]).await;
+    club.opens("Eve", "propose/election")
         .await
         .shows(200, "have enough tellers")
         .shows(200, "Propose open elections");
@@ -510,7 +510,7 @@ async fn a_group_without_tellers_is_offered_open_elections_and_keeps_its_other_b
 #[tokio::test]
 async fn a_refusal_by_the_ballot_box_is_in_the_members_language() {
     let club = call("up-to").await;
-    let (mut fay, nominee) = (club.visit("Fay", ELECTION).await, [("nominee", "4")]);
+    let (mut fay, nominee) = (club.opens("Fay", ELECTION).await, [("nominee", "4")]);
     fay.send("nominate-candidate", &nominee).await;
     club.signs("Eve", ELECTION, "nominate-candidate", &nominee)
         .await;

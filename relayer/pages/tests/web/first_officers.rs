@@ -3,11 +3,12 @@
 use folkmoot_group::msg::{QueryMsg, RoleView};
 use folkmoot_rules::Seconds;
 use folkmoot_services::founding::links::ANYBODY;
+use harness::club::{email_of, link_in};
+use harness::venture::{Venture, at};
 use serde_json::json;
 use test_support::effort::cases;
 
-use super::joining::{email_of, link_in};
-use super::venture::{Venture, at};
+use super::complete_group::{create_complete, enter_drafts, gather_complete};
 use super::{Browser, DAY, between};
 
 const BOARD: &str = "Name;Email;Role;Term ends\n\
@@ -62,9 +63,8 @@ pub(super) fn mail_to<'a>(mails: &'a [String], name: &str) -> &'a str {
 async fn a_worker_cooperative_seats_its_board_on_the_first_day_without_a_proposal() {
     let site = site().await;
     let start = site.club.world.now().await;
-    let (group, mut members) = site
-        .gather_complete(&[("preset", "worker-cooperative")], BOARD)
-        .await;
+    let (group, mut members) =
+        gather_complete(&site, &[("preset", "worker-cooperative")], BOARD).await;
     assert!(holders(&site, &group, "board").await.is_empty());
     for member in &mut members {
         member
@@ -124,9 +124,12 @@ async fn a_worker_cooperative_seats_its_board_on_the_first_day_without_a_proposa
 #[tokio::test]
 async fn the_invitation_shows_the_officers_and_the_rules_but_the_chain_has_no_name() {
     let site = site().await;
-    let (group, mut maya) = site
-        .create_complete(&[("purpose", "Bread for everybody"), ("dues", "20")], BOARD)
-        .await;
+    let (group, mut maya) = create_complete(
+        &site,
+        &[("purpose", "Bread for everybody"), ("dues", "20")],
+        BOARD,
+    )
+    .await;
     let mails = mail_invitations(&site, &group, &mut maya, 4).await;
     let officer = "Tom Becker: treasurer and board until 31 May 2028";
     assert!(mail_to(&mails, "Wes").contains(officer), "{mails:?}");
@@ -160,7 +163,7 @@ async fn the_invitation_shows_the_officers_and_the_rules_but_the_chain_has_no_na
 #[tokio::test]
 async fn an_officer_can_decline_and_the_others_still_take_office() {
     let site = site().await;
-    let (group, mut members) = site.gather_complete(&[("balance", "50")], BOARD).await;
+    let (group, mut members) = gather_complete(&site, &[("balance", "50")], BOARD).await;
     let decline = at(&group, "do/resign?role=treasurer");
     members[2]
         .open(&at(&group, "officers"))
@@ -207,12 +210,12 @@ async fn a_fifth_of_the_invited_confirm_the_officers_after_two_weeks_and_everybo
         .map(|number| &*format!("Person{number}").leak())
         .collect();
     let secretary = names[invited - 1];
-    let (group, mut maya) = site
-        .create_complete(
-            &[("preset", "consumer-cooperative")],
-            &list_with_shares(&names),
-        )
-        .await;
+    let (group, mut maya) = create_complete(
+        &site,
+        &[("preset", "consumer-cooperative")],
+        &list_with_shares(&names),
+    )
+    .await;
     let invitations = mail_invitations(&site, &group, &mut maya, invited).await;
     let mut members = Vec::new();
     for name in &names[..joined] {
@@ -259,7 +262,7 @@ async fn a_fifth_of_the_invited_confirm_the_officers_after_two_weeks_and_everybo
     let (_, officers) = maya.api_get(&api("first-officers")).await;
     assert_eq!(officers["waiting"][0]["name"], secretary);
 
-    site.enter_drafts(&group, &mut members[0], &[]).await;
+    enter_drafts(&site, &group, &mut members[0], &[]).await;
     let (_, waiting) = maya.api_get(&api("books/corrections")).await;
     let answer = json!({ "id": waiting["items"][0]["id"], "confirm": true });
     maya.api_post(&api("books/corrections/answer"), &answer)

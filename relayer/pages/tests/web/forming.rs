@@ -1,8 +1,8 @@
 //! Forming a joint venture: the terms, and each group's one decision.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Planned, TERMS, Venture, at};
 
-use super::venture::{Planned, TERMS, Venture, at};
 use super::{Browser, DAY};
 
 const TO_PROPOSE: &str = "Ask your group to vote on working together";

@@ -3,11 +3,11 @@
 use folkmoot_api::charter::Filling;
 use folkmoot_services::rules::Rulebook;
 use harness::builders::{charter, signer};
+use harness::venture::{Venture, at};
 use serde_json::json;
 
 use crate::first_officers::{role, site};
 use crate::new_group::press;
-use crate::venture::{Venture, at};
 use crate::{Browser, between};
 
 const OFFICES: [&str; 3] = ["chair", "secretary", "treasurer"];

@@ -1,9 +1,10 @@
 //! Members' own money in the books: shares, funding rounds, leaving, and a committee's budget.
 
 use folkmoot_group::msg::SubgroupView;
+use harness::browser::{form, upload};
 use serde_json::json;
 
-use super::books::{DUES, confirm, form, upload};
+use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::{Browser, DAY, between};
 

@@ -4,12 +4,12 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_group::msg::SubgroupView;
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::hosting;
+use harness::venture::{BARBECUE, Venture, at};
+use harness::wait::wait_for;
 use serde_json::json;
 
 use super::coop::Coop;
-use super::outbox::{eventually, list_of};
-use super::partners::BARBECUE;
-use super::venture::{Venture, at};
+use super::outbox::list_of;
 use super::{Browser, Club, DAY, between, key_of};
 
 const SUSPENDED: &str = "host has suspended";
@@ -115,14 +115,14 @@ async fn a_suspension_stops_a_mailing() {
     coop.club.mailbox.refuse("RCPT", quota);
     coop.club.mailbox.new_commands("");
     coop.start_mailing(1).await;
-    eventually("the first attempt", async || {
+    wait_for("the first attempt", async || {
         !coop.club.mailbox.new_commands("RCPT").is_empty()
     })
     .await;
     manage(&mut host, &coop.group, "suspend-group").await;
     coop.club.mailbox.refuse_nothing();
     let batch = coop.api("invitations/1");
-    eventually("the mailing to end", async || {
+    wait_for("the mailing to end", async || {
         coop.club.waits(std::time::Duration::from_secs(600)).await;
         coop.eve.api_get(&batch).await.1["counts"]["sending"] == 0
     })

@@ -5,11 +5,13 @@ pub(super) mod rowers;
 mod statements;
 mod visits;
 
+use harness::venture::at;
+
+use super::complete_group::create_complete;
 use super::coop::Coop;
 use super::first_officers::{mail_invitations, site};
 use super::host::become_host;
 use super::storage::set_quota;
-use super::venture::at;
 use super::{Club, DAY};
 
 pub(super) async fn execute(club: &Club, sql: &'static str) {
@@ -51,9 +53,8 @@ async fn absent_invitees_are_checked_only_at_a_deadline_or_after_a_change() {
     let site = site().await;
     let club = &site.club;
     let list = "Name,Email,Office\nMaya,maya@example.org,Chair\nLuis,luis@example.org,Treasurer\nWes,wes@example.org,";
-    let (group, mut maya) = site
-        .create_complete(&[("preset", "consumer-cooperative")], list)
-        .await;
+    let (group, mut maya) =
+        create_complete(&site, &[("preset", "consumer-cooperative")], list).await;
     mail_invitations(&site, &group, &mut maya, 2).await;
     assert_eq!(count_mails(club, NEWS).await, 0);
     site.wait(15 * DAY).await;

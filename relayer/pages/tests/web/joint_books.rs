@@ -1,11 +1,12 @@
 //! The books of a venture between two private clubs that have no member in common.
 
-use super::books::{form, upload};
-use super::joint_steps::{
+use harness::browser::{form, upload};
+use harness::venture::books::{
     CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_bank_agrees, assert_plain, follow,
     import, pay,
 };
-use super::venture::{Venture, at};
+use harness::venture::{Venture, at};
+
 use super::{Browser, between};
 
 async fn open_receipt<'b>(member: &'b mut Browser, venture: &str) -> &'b mut Browser {

@@ -1,12 +1,12 @@
 //! Joint books with a treasurer in office, in a federation, and in a joint group that began without any.
 
 use folkmoot_services::founding::links::ANYBODY;
-use serde_json::json;
-
-use super::joint_steps::{
+use harness::venture::books::{
     CONFIRM, PAY_SHARE, assert_balance, assert_bank_agrees, assert_plain, follow,
 };
-use super::venture::{Venture, at};
+use harness::venture::{Venture, at};
+use serde_json::json;
+
 use super::{Browser, ethereum};
 
 /// Gives a group without a currency its books, as a program would: with a first entry of $1,000.

@@ -3,10 +3,9 @@
 use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::SeatId;
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{BARBECUE, Venture, at};
 use serde_json::json;
 
-use super::partners::BARBECUE;
-use super::venture::{Venture, at};
 use super::{DAY, between, key_of};
 
 #[tokio::test]

@@ -10,10 +10,9 @@ use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Choice, ProposalId, Ratio, Rule, Seconds};
 use harness::builders::{account, spend};
+use harness::venture::{BARBECUE, Venture};
 
-use super::partners::BARBECUE;
 use super::remote_steps::save_page;
-use super::venture::Venture;
 use super::{Browser, DAY, World, between, charter, member, signer};
 
 const DECIDING: &str = "class=\"deciding\"";

@@ -2,10 +2,9 @@
 
 use folkmoot_group::msg::{ProposalView, QueryMsg};
 use folkmoot_rules::ProposalId;
+use harness::venture::{BARBECUE, TERMS, Venture, at};
 
 use super::between;
-use super::partners::BARBECUE;
-use super::venture::{TERMS, Venture, at};
 
 #[tokio::test]
 async fn partners_see_each_others_name_and_totals_and_nothing_else() {

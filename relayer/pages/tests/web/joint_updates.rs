@@ -1,9 +1,9 @@
 //! What the members of private partners are told: their deadline, results, invitations, debts and departures.
 
-use super::books::form;
-use super::partners::BARBECUE;
+use harness::browser::form;
+use harness::venture::{BARBECUE, Venture, at};
+
 use super::remote_steps::save_page;
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 /// Checks that a member finds each text at home, and in their mail by the next summary.

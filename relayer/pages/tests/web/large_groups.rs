@@ -48,16 +48,7 @@ async fn large_club() -> Club {
         pages: Some(Site::default()),
         ..world.config("relay.db")
     };
-    let relay = world.relay_from(&config, &[("club", &group)]).await;
-    let club = Club {
-        world,
-        relay,
-        group,
-        config,
-        mailbox: Mailbox::open(),
-    };
-    club.settles().await;
-    club
+    Club::start(world, config, Mailbox::open(), group).await
 }
 
 #[tokio::test]

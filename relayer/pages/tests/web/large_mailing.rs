@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
+use harness::wait::wait_for;
 
 use super::DAY;
 use super::coop::Coop;
-use super::outbox::{LIMITS, eventually, list_of, recipient, throttle};
+use super::outbox::{LIMITS, list_of, recipient, throttle};
 
 const USUAL_COUNT: usize = 500;
 /// The outbox counts as waiting for the clock once the server has heard nothing for this long.
@@ -48,7 +49,7 @@ async fn a_long_list_of_invitations_all_arrive_through_a_server_that_throttles()
     }
 
     let batch = coop.api("invitations/1");
-    eventually("every invitation to count as sent", async || {
+    wait_for("every invitation to count as sent", async || {
         let (_, details) = coop.eve.api_get(&batch).await;
         details["counts"]["sending"] == 0 && details["counts"]["undelivered"] == 0
     })

@@ -1,11 +1,12 @@
 //! A founder chooses what the columns of her list mean, and the officers confirm its totals.
 
 use harness::club::NewClub;
+use harness::venture::{Venture, at};
 use serde_json::json;
 
+use super::complete_group::enter_drafts;
 use super::first_officers::site;
 use super::new_group::press;
-use super::venture::{Venture, at};
 use super::{Browser, between};
 
 /// Has Eve paste a list into the wizard.
@@ -162,7 +163,7 @@ async fn a_long_list_is_confirmed_once_by_its_totals() {
     eve.open(&at(&group, "opening"))
         .await
         .shows(200, "The shares total €12,007.");
-    site.enter_drafts(&group, eve, &[]).await;
+    enter_drafts(&site, &group, eve, &[]).await;
 
     let route = format!("/api/v1{}", at(&group, "books/corrections"));
     let (_, waiting) = jo.api_get(&route).await;
@@ -223,7 +224,7 @@ async fn a_newer_list_drafts_the_amounts_that_differ_from_the_accounts() {
         .await
         .shows(200, "until the treasurer has entered")
         .lacks("Correct the");
-    site.enter_drafts(&group, eve, &[]).await;
+    enter_drafts(&site, &group, eve, &[]).await;
     confirm(jo).await;
 
     al.send_to(&page, "invite", &[list]).await.lacks("$70");
@@ -313,7 +314,7 @@ async fn without_officers_only_a_federations_founder_reads_the_listed_debts() {
         .open(&at(&group, "opening"))
         .await
         .shows(200, "$75");
-    site.enter_drafts(&group, &mut members[0], &[]).await;
+    enter_drafts(&site, &group, &mut members[0], &[]).await;
     for delegate in &mut members[1..3] {
         let route = format!("/api/v1{}", at(&group, "books/corrections"));
         let (_, waiting) = delegate.api_get(&route).await;

@@ -1,9 +1,9 @@
 //! Uploading a whole membership list to a group that already has members.
 
+use harness::browser::upload;
 use serde_json::json;
 
 use super::between;
-use super::books::upload;
 use super::coop::Coop;
 
 const THIS_YEAR: &str = "Vorname;Name;E-Mail;Status\n\

@@ -1,9 +1,9 @@
 //! Majorities and quorums that are far lower than the member meant.
 
+use harness::venture::{Venture, at};
 use serde_json::json;
 
 use super::rules_editor::{edit, open_part, press, review, rules_of, try_edit};
-use super::venture::{Venture, at};
 use super::{Browser, books_api};
 
 const ORDINARY: &str = "procedure:ordinary";

@@ -5,69 +5,14 @@ use std::time::Duration;
 
 use harness::browser::{Browser, between};
 use harness::club::NewClub;
+use harness::wait::wait_for;
 
 use super::coop::Coop;
 use super::inventory::connect;
-use super::outbox::{eventually, list_of};
+use super::outbox::list_of;
 use super::{Club, DAY};
 
 const ADA: &str = "Name\tEmail\nAda Quill\tada@example.org";
-
-impl Club {
-    /// Returns the confirmation mail, which is empty if the address was confirmed already.
-    pub(super) async fn subscribe(&self, name: &'static str, address: &str) -> String {
-        self.subscribe_to("each", name, address).await
-    }
-
-    pub(super) async fn subscribe_to(
-        &self,
-        often: &str,
-        name: &'static str,
-        address: &str,
-    ) -> String {
-        let mut member = Browser::of(&self.relay, name).await;
-        member.sign_in("/notifications").await;
-        let fields = [("mail", address), ("often", often)];
-        member.send("subscribe", &fields).await.shows(200, address);
-        if member.html.contains("settings are saved") {
-            return String::new();
-        }
-        let mail = self.mailbox.new_mail().remove(0);
-        let token = between(&mail, "/mail/", ">");
-        member.open(&format!("/mail/{token}/confirm")).await;
-        member.send("confirm-mail", &[]).await;
-        mail
-    }
-
-    /// Eve and Fay each have one mail due.
-    pub(super) async fn with_mail_due() -> Self {
-        let club = Self::open().await;
-        club.subscribe("Eve", "eve@example.org").await;
-        club.subscribe("Fay", "fay@example.org").await;
-        club.mail().await;
-        club.world.advance(60).await;
-        let group = &club.group;
-        club.world.propose("Ann", group, "A boat", vec![]).await;
-        club.settles().await;
-        club.mailbox.new_commands("");
-        club
-    }
-
-    /// Returns the mail that is due now, and the mail at the time of the next summary.
-    pub(super) async fn mail_by_morning(&self) -> Vec<String> {
-        const SUMMARY_AT: u64 = 7 * 3_600;
-        let mut mails = self.mail().await;
-        let since_summary = (self.world.now().await - SUMMARY_AT) % DAY;
-        self.world.advance(DAY - since_summary).await;
-        mails.extend(self.mail().await);
-        mails
-    }
-
-    pub(super) async fn mail_after(&self, minutes: u64) -> Vec<String> {
-        self.waits(Duration::from_secs(60 * minutes)).await;
-        self.mail().await
-    }
-}
 
 #[tokio::test]
 async fn mail_is_mime_and_the_greeting_names_a_domain() {
@@ -470,7 +415,7 @@ async fn after_a_restart_home_counts_only_the_invitations_that_were_not_sent() {
     coop.start_mailing(1).await;
     coop.club.mails(3).await;
     let batch = coop.api("invitations/1");
-    eventually("the mailing to end", async || {
+    wait_for("the mailing to end", async || {
         coop.eve.api_get(&batch).await.1["counts"]["sending"] == 0
     })
     .await;

@@ -3,15 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use harness::browser::form;
 use harness::club::NewClub;
+use harness::site::start_relay;
+use harness::venture::{Venture, at};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use test_support::effort::cases;
 
-use super::books::form;
 use super::idle_mail::rowers::Rowers;
-use super::two_sites::start_relay;
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 const HOUR: u64 = DAY / 24;
@@ -148,9 +148,10 @@ impl History {
             }
             Step::Join => is_taken = self.rowers.admit_next(&self.site).await,
             Step::Restart => {
-                self.site.club.relay.stop().await.unwrap();
-                let relay = start_relay(&self.site.club.world, &self.site.club.config, "");
-                self.site.club.relay = Box::pin(relay).await;
+                self.site.club.site.relay.stop().await.unwrap();
+                let relay =
+                    start_relay(&self.site.club.site.world, &self.site.club.site.config, "");
+                self.site.club.site.relay = Box::pin(relay).await;
             }
             _ => is_taken = self.offer(step).await,
         }
@@ -371,7 +372,7 @@ async fn skipping_subscribers_changes_no_mail() {
             rounds.push(skipping.mail().await);
         }
         let skipping_visits = skipping.visits;
-        skipping.site.club.relay.stop().await.unwrap();
+        skipping.site.club.site.relay.stop().await.unwrap();
 
         let mut full = History::start(seed).await;
         for (number, step) in full.steps().into_iter().enumerate() {
@@ -379,6 +380,7 @@ async fn skipping_subscribers_changes_no_mail() {
             // This makes the mailer forget who is up to date.
             full.site
                 .club
+                .site
                 .relay
                 .site()
                 .unwrap()

@@ -52,14 +52,12 @@ mod input;
 mod inventory;
 mod invitation_privacy;
 mod invitations;
-mod joining;
 mod joint;
 mod joint_books;
 mod joint_books_setups;
 mod joint_discussion;
 mod joint_picture;
 mod joint_privacy;
-mod joint_steps;
 mod joint_updates;
 mod key_links;
 mod landing;
@@ -98,7 +96,6 @@ mod paired;
 mod pairing;
 mod partner_checks;
 mod partner_links;
-mod partners;
 mod payment_votes;
 mod payments;
 mod payments_to_check;
@@ -141,7 +138,6 @@ mod same_everywhere;
 mod secret_ballots;
 mod sent_twice;
 mod sessions;
-mod setup;
 mod shared_address;
 mod shared_resources;
 mod sharing_terms;
@@ -163,7 +159,6 @@ mod unreached;
 mod unsaved_forms;
 mod unsigned;
 mod updates;
-mod venture;
 mod venture_changes;
 mod vetoed_again;
 mod vocabulary;
@@ -178,238 +173,15 @@ use std::time::Duration;
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_group::action::Action;
-use folkmoot_group::charter::{Allowance, CharterSpec, Filling, Role};
-use folkmoot_group::msg::{ContentView, QueryMsg, SeatSpec};
+use folkmoot_group::charter::{CharterSpec, Filling, Role};
+use folkmoot_group::msg::{QueryMsg, SeatSpec};
 use folkmoot_group::wallet::{Holder, Wallet};
-use folkmoot_mail::Mail;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use harness::browser::{Browser, Mailbox, between};
 use harness::builders::{charter, ethereum, member, signer, spend};
+use harness::club::Club;
 use harness::keys::key_of;
 use harness::world::{DAY, World};
-use tokio::sync::Notify;
-
-use self::setup::Setup;
-
-struct Club {
-    world: World,
-    relay: Relay,
-    group: String,
-    config: Config,
-    mailbox: Mailbox,
-}
-
-impl Club {
-    /// Creates a club with a proposed payment. Ann has a Cosmos account, Eve and Fay have Ethereum wallets, and a board
-    /// seat needs the signatures of both Bea and Ben.
-    async fn open() -> Self {
-        static SETUP: Setup = Setup::new();
-        SETUP.copy(|| Self::with_charter(charter(3))).await
-    }
-
-    /// Like `open`, for a test that works on the SQLite files.
-    async fn on_files() -> Self {
-        static SETUP: Setup = Setup::new();
-        SETUP.copy(|| Self::with(charter(3), None)).await
-    }
-
-    /// Uses PostgreSQL when run by `scripts/commons-tests`.
-    async fn with_charter(charter: CharterSpec) -> Self {
-        Self::with(charter, faults::new_postgres_database().await).await
-    }
-
-    async fn with(charter: CharterSpec, postgres: Option<String>) -> Self {
-        let (world, mailbox) = (
-            World::with(&[
-                "founder",
-                "carrier",
-                "club's relayer",
-                "cell's relayer",
-                "house's relayer",
-                "trust's relayer",
-                "Ann",
-            ])
-            .await,
-            Mailbox::open(),
-        );
-        let wallets = ["Bea", "Ben"]
-            .map(|name| Wallet::Ethereum(ethereum(name).address()))
-            .into();
-        let board = SeatSpec {
-            holder: Holder::Keys {
-                wallets,
-                signatures: 2,
-            },
-            ..signer("=1+1")
-        };
-        let group = world
-            .create_group(
-                "club",
-                charter,
-                vec![member("Ann"), signer("Eve"), signer("Fay"), board],
-            )
-            .await;
-        world.contribute(&group, 10_000).await;
-        world
-            .propose(
-                "Ann",
-                &group,
-                "<b>Tent</b>; \"big\", & dry",
-                vec![spend(&world.address("Ann"), 1_250)],
-            )
-            .await;
-        let site = Site {
-            denominations: vec!["ustake:2:EUR".parse().unwrap()],
-            code_id: Some(1),
-            founders: vec![ethereum("Eve").address()],
-            mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
-            ..Site::default()
-        };
-        let config = Config {
-            pages: Some(site),
-            postgres: postgres.map(Secret),
-            ..world.config("relay.db")
-        };
-        let relay = world.relay_from(&config, &[("club", &group)]).await;
-        let club = Self {
-            world,
-            relay,
-            group,
-            config,
-            mailbox,
-        };
-        club.settles().await;
-        club
-    }
-
-    /// Like `open`, but with a vacant treasurer's role that may spend 20 EUR a month.
-    async fn with_a_treasurer() -> Self {
-        let mut charter = charter(3);
-        charter.roles.push(Role {
-            name: "treasurer".to_owned(),
-            duties: String::new(),
-            commitment: String::new(),
-            term: None,
-            places: 1,
-            filling: Filling::Decision,
-            apprentice: false,
-            allowance: Some(Allowance {
-                amount: cosmwasm_std::coin(2_000, "ustake"),
-                period: Seconds::days(30),
-            }),
-        });
-        Self::with_charter(charter).await
-    }
-
-    /// Stops the relayer, and starts one with the current settings for `groups`, each a name and an address.
-    async fn restarted_for(mut self, groups: &[(&str, &str)]) -> Self {
-        self.relay.stop().await.unwrap();
-        self.relay = self.world.relay_from(&self.config, groups).await;
-        self
-    }
-
-    async fn restarted(mut self) -> Self {
-        let group = self.group.clone();
-        self = self.restarted_for(&[("club", &group)]).await;
-        self.settles().await;
-        self
-    }
-
-    async fn actions_of(&self, proposal: u64) -> Vec<Action> {
-        let query = QueryMsg::Content {
-            proposal: ProposalId(proposal),
-        };
-        let content: ContentView = self.world.client.smart(&self.group, &query).await.unwrap();
-        content.actions
-    }
-
-    async fn settles(&self) {
-        self.relay.settle().await.unwrap();
-        self.relay.refresh_pages().await.unwrap();
-    }
-
-    /// Advances the relayer's clock once it is idle. A read in flight would time out, and its retry would never be due.
-    async fn waits(&self, duration: Duration) {
-        self.relay.settle().await.unwrap();
-        self.world.clock.advance(duration);
-    }
-
-    /// Keeps the pages up to date while `work` runs. The relayer's clock is stopped, so its journal wouldn't follow by itself.
-    async fn while_polling<T>(&self, work: impl Future<Output = T>) -> T {
-        let done = Notify::new();
-        let working = async {
-            let result = work.await;
-            done.notify_one();
-            result
-        };
-        let (result, ()) = tokio::join!(working, Box::pin(self.follow_chain(&done)));
-        self.settles().await;
-        result
-    }
-
-    /// Updates the pages whenever the engine has read a block or found a group, until `done` is notified.
-    async fn follow_chain(&self, done: &Notify) {
-        let status = self.relay.chain_status();
-        let position = || (status.moment().next_height, status.groups());
-        let mut shown = None;
-        loop {
-            let updated = status.updated();
-            if shown != Some(position()) {
-                self.relay.settle().await.unwrap();
-                shown = Some(position());
-                self.relay.refresh_pages().await.unwrap();
-            }
-            tokio::select! {
-                biased;
-                () = done.notified() => return,
-                () = updated => {}
-            }
-        }
-    }
-
-    /// Returns whether the web app still has `text`: anywhere in SQLite's files, or in a row of PostgreSQL.
-    async fn stores(&self, text: &str) -> bool {
-        let Some(Secret(url)) = &self.config.postgres else {
-            return self.world.has_on_disk(text);
-        };
-        let query = sqlx::query_scalar(
-            "SELECT count(*) > 0 FROM (SELECT t::text FROM posts t UNION ALL SELECT t::text FROM subscriptions t \
-             UNION ALL SELECT t::text FROM private_texts t UNION ALL SELECT t::text FROM invitees t UNION ALL SELECT body FROM unread_items \
-             UNION ALL SELECT t::text FROM link_evidence t \
-             UNION ALL SELECT t::text FROM bank_details t UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
-        );
-        let db = sqlx::PgPool::connect(url).await.unwrap();
-        query.bind(text).fetch_one(&db).await.unwrap()
-    }
-
-    /// Changes the web app's database, as an earlier release would have.
-    async fn writes(&self, statement: &'static str) {
-        let file = self.config.database.with_extension("pages.sqlite");
-        let url = match &self.config.postgres {
-            Some(Secret(url)) => url.clone(),
-            None => format!("sqlite://{}", file.display()),
-        };
-        let db = sqlx::AnyPool::connect(&url).await.unwrap();
-        sqlx::query(statement).execute(&db).await.unwrap();
-    }
-
-    /// Returns the browser of a member who has signed in.
-    async fn member(&self, name: &'static str) -> Browser {
-        let mut browser = Browser::of(&self.relay, name).await;
-        browser.sign_in(&self.at("talk")).await;
-        browser
-    }
-
-    fn at(&self, page: &str) -> String {
-        format!("/groups/{}/{page}", self.group)
-    }
-
-    async fn mail(&self) -> Vec<String> {
-        self.settles().await;
-        self.relay.site().unwrap().send_mail().await;
-        self.mailbox.new_mail()
-    }
-}
 
 #[tokio::test]
 async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {

@@ -1,11 +1,11 @@
 //! Who may call a meeting, its notice, and the members' demand for one.
 
+use harness::venture::at;
 use serde_json::{Value, json};
 
 use super::DAY;
 use super::organisations::Organisation;
 use super::rules_editor::Answers;
-use super::venture::at;
 
 const CHAIR: usize = 0;
 const BEN: usize = 1;

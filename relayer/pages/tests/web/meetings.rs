@@ -4,11 +4,13 @@ use folkmoot_booth::Selection;
 use folkmoot_rules::SeatId;
 use serde_json::{Value, json};
 
-use super::assembly::NAMES;
+use super::assembly::{
+    NAMES, appoints_tellers, approves, counts_as_teller, open_assembly, votes_in_secret,
+};
 use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::every_proposal::form::fill_in;
-use super::rules_editor::{edit, press, save_part};
+use super::rules_editor::{edit, press, propose_edits, save_part};
 use super::{Browser, Choice, Club, DAY, ProposalId, QueryMsg, between};
 
 const HOUR: u64 = 3_600;
@@ -51,48 +53,6 @@ fn assert_in_order(text: &str, parts: &[&str]) {
             .split_once(part)
             .unwrap_or_else(|| panic!("no {part:?} in its place: {text}"))
             .1;
-    }
-}
-
-impl Club {
-    pub(super) async fn waits_until(&self, at: u64) {
-        self.world.advance(at - self.world.now().await).await;
-        self.settles().await;
-    }
-
-    async fn five_vote_yes(&self, proposal: u64) {
-        for name in &NAMES[..5] {
-            self.world
-                .cast(
-                    &self.relay,
-                    name,
-                    &self.group,
-                    ProposalId(proposal),
-                    Choice::Yes,
-                )
-                .await;
-        }
-        self.waits(std::time::Duration::from_secs(60)).await;
-        self.settles().await;
-    }
-
-    /// Like `signs`, for a member who is signed in.
-    pub(super) async fn has_signed(
-        &self,
-        member: &mut Browser,
-        page: &str,
-        form: &str,
-        fields: &[(&str, &str)],
-    ) {
-        member.open(&self.at(page)).await;
-        self.while_polling(member.send(form, fields))
-            .await
-            .shows(200, "form-sign");
-        let receipt = self.while_polling(member.sign()).await.path.clone();
-        member
-            .open(&receipt)
-            .await
-            .shows(200, "data-state=\"counted\"");
     }
 }
 
@@ -145,18 +105,34 @@ async fn propose_motions(club: &Club, eve: &mut Browser, meeting: &str) {
     }
 }
 
+async fn five_vote_yes(club: &Club, proposal: u64) {
+    for name in &NAMES[..5] {
+        club.world
+            .cast(
+                &club.relay,
+                name,
+                &club.group,
+                ProposalId(proposal),
+                Choice::Yes,
+            )
+            .await;
+    }
+    club.waits(std::time::Duration::from_secs(60)).await;
+    club.settles().await;
+}
+
 #[tokio::test]
 async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elects_a_board() {
-    let club = Club::assembly(&["bylaw-elections"]).await;
-    club.appoints_tellers().await;
-    let mut editor = club.visit("Eve", "propose/meeting-rules").await;
+    let club = open_assembly(&["bylaw-elections"]).await;
+    appoints_tellers(&club).await;
+    let mut editor = club.opens("Eve", "propose/meeting-rules").await;
     save_part(
         &mut editor,
         &[("meeting-notice", "14"), ("meeting-voting", "60")],
     )
     .await;
-    club.propose_edits(&mut editor).await;
-    club.approves(3).await;
+    propose_edits(&club, &mut editor).await;
+    approves(&club, 3).await;
     let mut eve = club.member("Eve").await;
     let first = club.world.now().await + 35 * DAY;
     let id = call(&mut eve, &club.group, first).await;
@@ -183,10 +159,10 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
 
     club.waits_until(start).await;
     club.signs("Lou", "do/leave", "review", &[]).await;
-    club.visit("Hal", "proposals/7")
+    club.opens("Hal", "proposals/7")
         .await
         .shows(200, "Has left the group");
-    club.visit("Hal", "proposals/6")
+    club.opens("Hal", "proposals/6")
         .await
         .lacks("form-vote")
         .lacks("Suggest an amendment");
@@ -204,17 +180,17 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
         .await
         .shows(200, "Quorum met");
     for proposal in [8, 4, 5] {
-        club.five_vote_yes(proposal).await;
+        five_vote_yes(&club, proposal).await;
     }
     let both = Selection::Candidates(vec![SeatId(3), SeatId(8)]);
     for (seat, name) in (1..=5).zip(NAMES) {
-        club.votes_in_secret(name, "proposals/7", seat, &both).await;
+        votes_in_secret(&club, name, "proposals/7", seat, &both).await;
     }
     club.waits_until(start + HOUR).await;
-    club.five_vote_yes(6).await;
+    five_vote_yes(&club, 6).await;
     club.waits_until(start + 2 * HOUR).await;
-    club.counts("Eve", "proposals/7").await;
-    club.counts("Fay", "proposals/7").await;
+    counts_as_teller(&club, "Eve", "proposals/7").await;
+    counts_as_teller(&club, "Fay", "proposals/7").await;
     club.waits_until(start + 3 * HOUR).await;
 
     eve.open(&club.at(&page))

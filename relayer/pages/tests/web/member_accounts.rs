@@ -1,8 +1,8 @@
 //! The pages of members' accounts. Eve is the treasurer.
 
+use harness::browser::upload;
 use serde_json::json;
 
-use super::books::upload;
 use super::books_steps::{Books, column};
 use super::transfer::{IMPORT, new_host};
 use super::{Browser, between, ethereum};

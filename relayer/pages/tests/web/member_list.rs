@@ -1,8 +1,8 @@
 //! The pages and routes of the list of members. Cy and Walt never sign in, and Walt has no email address.
 
+use harness::browser::upload;
 use serde_json::json;
 
-use super::books::upload;
 use super::books_steps::Books;
 use super::coop::Coop;
 use super::invitations::place_of;

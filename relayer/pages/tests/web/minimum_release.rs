@@ -6,46 +6,18 @@ use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
 use folkmoot_services::health::Level;
 use folkmoot_services::link_health;
 use folkmoot_words::Words;
+use harness::browser::form;
+use harness::venture::books::{CONFIRM, PAY_SHARE, follow, today};
+use harness::venture::{BARBECUE, Venture, at};
 use serde_json::{Value, json};
 
 use super::bank_transfers::open_in;
-use super::books::form;
-use super::joint_steps::{CONFIRM, PAY_SHARE, follow, today};
-use super::partners::BARBECUE;
 use super::rules_editor::change_links;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
 use super::{Browser, DAY};
 
 const WAITS: &str = "needs an upgrade to Folkmoot 0.1.4 or later";
 const PAYMENT_REFUSED: &str = "/problems/payments-need-newer-partner";
-
-impl Venture {
-    fn link_with(&self, release: Option<&str>) -> LinkStatus {
-        LinkStatus {
-            partner_release: release.map(str::to_owned),
-            ..self.link()
-        }
-    }
-
-    /// Returns the pages that follow a cursor, for a partner that announces `release` and stores every page.
-    async fn pages_for(&self, release: Option<&str>, after: Option<&str>) -> Vec<AttachmentPage> {
-        let attachments = self.club.relay.site().unwrap().attachments();
-        let link = self.link_with(release);
-        let mut cursor = after.map(str::to_owned);
-        let mut pages = Vec::new();
-        while let Some(page) = attachments
-            .outgoing(&link, cursor.as_deref())
-            .await
-            .unwrap()
-        {
-            cursor = Some(page.cursor.clone());
-            pages.push(page);
-            assert!(pages.len() < 20, "the pages never end: {cursor:?}");
-        }
-        pages
-    }
-}
 
 /// Returns each attachment's kind or, for an item, the first part of its key.
 fn kinds(pages: &[AttachmentPage]) -> Vec<&str> {
@@ -82,6 +54,35 @@ async fn transfer_share(sites: &TwoSites, hana: &mut Browser, sam: &mut Browser)
     sites.settles().await;
 }
 
+fn link_with(site: &Venture, release: Option<&str>) -> LinkStatus {
+    LinkStatus {
+        partner_release: release.map(str::to_owned),
+        ..site.link()
+    }
+}
+
+/// Returns the pages that follow a cursor, for a partner that announces `release` and stores every page.
+async fn pages_for(
+    site: &Venture,
+    release: Option<&str>,
+    after: Option<&str>,
+) -> Vec<AttachmentPage> {
+    let attachments = site.club.relay.site().unwrap().attachments();
+    let link = link_with(site, release);
+    let mut cursor = after.map(str::to_owned);
+    let mut pages = Vec::new();
+    while let Some(page) = attachments
+        .outgoing(&link, cursor.as_deref())
+        .await
+        .unwrap()
+    {
+        cursor = Some(page.cursor.clone());
+        pages.push(page);
+        assert!(pages.len() < 20, "the pages never end: {cursor:?}");
+    }
+    pages
+}
+
 #[tokio::test]
 async fn an_older_site_gets_proposals_and_a_warning_and_the_books_follow_its_upgrade() {
     let (sites, ([mut hana, ..], [mut sam, ..])) = Box::pin(TwoSites::with_venture()).await;
@@ -90,13 +91,13 @@ async fn an_older_site_gets_proposals_and_a_warning_and_the_books_follow_its_upg
     country.set_connected(false).await;
     let number = sites.hikers_propose(&mut hana, &BARBECUE).await;
 
-    let older = town.pages_for(Some("0.1.3"), None).await;
+    let older = pages_for(town, Some("0.1.3"), None).await;
     let sent = kinds(&older);
     for kind in ["group", "proposal", "text", "needs_release"] {
         assert!(sent.contains(&kind), "{kind}: {sent:?}");
     }
     let cursor = &older.last().unwrap().cursor;
-    let upgraded = town.pages_for(Some("0.1.4"), Some(cursor)).await;
+    let upgraded = pages_for(town, Some("0.1.4"), Some(cursor)).await;
     let sent_later = kinds(&upgraded);
     for kind in ["books", "parts", "transfers"] {
         assert!(!sent.contains(&kind), "{kind}: {sent:?}");
@@ -108,9 +109,9 @@ async fn an_older_site_gets_proposals_and_a_warning_and_the_books_follow_its_upg
 
     // A site that had everything from an earlier release of this one must get the warning too.
     let cursor = &upgraded.last().unwrap().cursor;
-    let warned = town.pages_for(Some("0.1.2"), Some(cursor)).await;
+    let warned = pages_for(town, Some("0.1.2"), Some(cursor)).await;
     assert!(kinds(&warned).contains(&"needs_release"));
-    let unannounced = town.pages_for(None, None).await;
+    let unannounced = pages_for(town, None, None).await;
     let request = &unannounced.last().unwrap().items[0];
     assert_eq!(request.kind, "joint_roster");
     assert!(request.body.as_str().unwrap().contains("0.1.4 or later"));
@@ -153,7 +154,7 @@ async fn joint_payments_wait_for_the_upgrade_and_members_and_the_host_learn_why(
     ] {
         let link = LinkStatus {
             fault: None,
-            ..town.link_with(release)
+            ..link_with(town, release)
         };
         let report = link_health::check(link).report(&Words::default());
         assert_eq!(report.level, level, "{report:?}");

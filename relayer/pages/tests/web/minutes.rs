@@ -1,12 +1,12 @@
 //! A meeting's agenda, and its signed minutes.
 
 use folkmoot_group::msg::{ProposalSpec, Text};
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::books_api::submit;
 use super::meetings::call;
-use super::venture::{Venture, at};
 use super::{Action, Browser, Choice, Club, DAY, ProposalId, Wallet, between, ethereum};
 
 #[tokio::test]

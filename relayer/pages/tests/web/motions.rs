@@ -8,7 +8,10 @@ use folkmoot_journal::{Model, Record};
 use folkmoot_rules::SeatId;
 use serde_json::json;
 
-use super::assembly::NAMES;
+use super::assembly::{
+    NAMES, appoints_tellers, approves, booth_input, counts_as_teller, open_assembly,
+    sets_up_tellers, votes_in_secret,
+};
 use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::elections::vote;
@@ -166,13 +169,13 @@ pub(super) async fn decide(club: &Club, actions: Vec<Action>) {
         .propose("Ann", &club.group, "A decision", actions)
         .await;
     club.settles().await;
-    club.approves(proposal.0).await;
+    approves(club, proposal.0).await;
 }
 
 #[tokio::test]
 async fn tellers_who_are_appointed_after_the_notice_count_the_election() {
-    let club = Club::assembly(&["bylaw-elections"]).await;
-    club.appoints_tellers().await;
+    let club = open_assembly(&["bylaw-elections"]).await;
+    appoints_tellers(&club).await;
     let mut eve = club.member("Eve").await;
     let start = club.world.now().await + 20 * DAY;
     let meeting = call(&mut eve, &club.group, start).await;
@@ -195,21 +198,28 @@ async fn tellers_who_are_appointed_after_the_notice_count_the_election() {
         })],
     )
     .await;
-    club.sets_up_tellers().await;
+    sets_up_tellers(&club).await;
 
     club.waits_until(start).await;
-    club.visit("Hal", page)
+    club.opens("Hal", page)
         .await
         .shows(200, "at least 5 members must vote");
     for (seat, name) in (1..=5).zip(NAMES) {
-        club.votes_in_secret(name, page, seat, &Selection::Candidates(vec![SeatId(3)]))
-            .await;
+        votes_in_secret(
+            &club,
+            name,
+            page,
+            seat,
+            &Selection::Candidates(vec![SeatId(3)]),
+        )
+        .await;
     }
     club.waits_until(start + 3 * DAY + 2 * HOUR).await;
     for teller in ["Eve", "Fay"] {
-        club.counts(teller, page).await;
+        counts_as_teller(&club, teller, page).await;
     }
-    let record: folkmoot_booth::Record = club.booth_input("Hal", "proposals/3/ballots.json").await;
+    let record: folkmoot_booth::Record =
+        booth_input(&club, "Hal", "proposals/3/ballots.json").await;
     assert_eq!(record.vote.formalities.tellers, Some(ProposalId(4)));
     assert_eq!(record.vote.totals, [5]);
     assert!(folkmoot_booth::verify(&record).is_ok());
@@ -217,7 +227,7 @@ async fn tellers_who_are_appointed_after_the_notice_count_the_election() {
 
 #[tokio::test]
 async fn an_officer_who_joins_after_the_notice_is_listed_and_votes() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let reader = folkmoot_protocol::reader::GroupReader::new(&club.world.client, &club.group);
     let mut charter = Box::new(reader.charter().await.unwrap().charter);
     let mut statements = charter.procedures.last().unwrap().clone();
@@ -257,8 +267,8 @@ async fn an_officer_who_joins_after_the_notice_is_listed_and_votes() {
             .shows(200, "on its list of voters");
     }
     club.waits_until(start).await;
-    club.visit("Eve", "proposals/4").await.lacks("form-vote");
-    let mut max = club.visit("Max", "proposals/4").await;
+    club.opens("Eve", "proposals/4").await.lacks("form-vote");
+    let mut max = club.opens("Max", "proposals/4").await;
     max.send("vote1", &[("choice", "yes")]).await;
     club.while_polling(max.sign()).await;
     club.skip(4).await;
@@ -269,7 +279,7 @@ async fn an_officer_who_joins_after_the_notice_is_listed_and_votes() {
 
 #[tokio::test]
 async fn minutes_wait_for_a_run_off_and_record_its_winner() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let mut eve = club.member("Eve").await;
     let start = club.world.now().await + 5 * DAY;
     let meeting = call(&mut eve, &club.group, start).await;
@@ -320,7 +330,7 @@ async fn minutes_wait_for_a_run_off_and_record_its_winner() {
 
 #[tokio::test]
 async fn the_suggested_time_for_debate_allows_an_amendment_from_the_floor() {
-    let club = Club::assembly(&[]).await;
+    let club = open_assembly(&[]).await;
     let mut eve = club.member("Eve").await;
     eve.open(&club.at("meetings")).await;
     let field = between(&eve.html, "name=\"voting-after\"", ">");

@@ -1,13 +1,13 @@
 //! Members who can be mistaken for each other, and members who have left since a meeting.
 
 use harness::club::NewClub;
+use harness::venture::at;
 use serde_json::json;
 
 use super::between;
 use super::first_officers::site;
 use super::member_list::{confirm, page_of, with_absent_members};
 use super::room::{from_paper, key};
-use super::venture::at;
 
 #[tokio::test]
 async fn the_secretary_can_tell_namesakes_apart_wherever_she_chooses_one() {

@@ -2,11 +2,14 @@
 
 use std::time::Duration;
 
+use harness::venture::{Venture, at};
+
+use super::rules_editor::propose_edits;
+use super::shared_resources::start_sharing;
 use crate::plain_words::visible_text;
 use crate::remote_steps::save_page;
 use crate::rules_editor::save_part;
 use crate::shared_resources::record;
-use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
 
 /// Returns the targets of the links in a part of a page.
@@ -40,7 +43,13 @@ async fn a_clubs_member_has_nine_menu_entries_and_ten_with_shared_resources() {
         "{tabs}"
     );
 
-    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.hikers,
+        &mut hikers,
+    ))
+    .await;
     let mut entries = menu_entries(hikers[1].open(&club).await);
     entries.extend(menu_entries(
         hikers[1]
@@ -132,7 +141,7 @@ async fn in_a_plain_group_a_feature_moves_from_about_to_its_own_place_once_it_is
     let rules = [("meeting-notice", "14"), ("meeting-voting", "60")];
     let editor = hikers[0].open(&at(club, "propose/meeting-rules")).await;
     save_part(editor, &rules).await;
-    site.club.propose_edits(editor).await;
+    propose_edits(&site.club, editor).await;
     site.decide_on_rules(club, &mut hikers, "yes").await;
     site.act(
         &mut hikers[2],

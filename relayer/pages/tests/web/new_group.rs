@@ -8,6 +8,7 @@ use folkmoot_group::action::Action;
 use folkmoot_group::msg::{CharterView, ContentView, QueryMsg};
 use folkmoot_rules::{ProposalId, Rule, Seconds};
 
+use super::complete_group::create_complete;
 use super::first_officers::{role, site};
 use super::rules_editor::{edit, review};
 use super::{Browser, Club, between, ethereum};
@@ -227,7 +228,7 @@ async fn every_type_of_group_has_three_facts_and_can_elect_three_officers() {
     let list = "Name,Email,Office\nMaya,maya@example.org,Chair\nMill,mill@example.org,";
     for rest in cards.split("value=\"").skip(1) {
         let preset = between(rest, "", "\"");
-        let (group, mut maya) = site.create_complete(&[("preset", preset)], list).await;
+        let (group, mut maya) = create_complete(&site, &[("preset", preset)], list).await;
         maya.open(&format!("/groups/{group}/roles")).await;
         for office in ["chair", "secretary", "treasurer"] {
             assert_eq!(
@@ -239,7 +240,7 @@ async fn every_type_of_group_has_three_facts_and_can_elect_three_officers() {
             maya.shows(200, "propose/election?role=treasurer");
         }
     }
-    let (group, _) = site.create_complete(&[("rotation", "yes")], list).await;
+    let (group, _) = create_complete(&site, &[("rotation", "yes")], list).await;
     assert_eq!(
         role(&site, &group, "chair").await.role.filling,
         Filling::Rotation

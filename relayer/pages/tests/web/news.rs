@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use harness::venture::{Venture, at};
+
 use super::DAY;
 use super::joint_updates::is_told;
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
 
 #[tokio::test]
 async fn members_hear_of_a_draft_a_sharing_round_and_a_failed_decision() {

@@ -1,12 +1,13 @@
 //! The balance, dues, shares, arrears and joining dates that a founder brings.
 
 use folkmoot_presets::officers::{Offices, add_offices};
+use harness::browser::form;
+use harness::club::link_in;
+use harness::venture::at;
 use serde_json::{Value, json};
 
-use super::books::form;
+use super::complete_group::{create_complete, enter_drafts, found_complete, gather_complete};
 use super::first_officers::{mail_invitations, mail_to, site};
-use super::joining::link_in;
-use super::venture::at;
 use super::{Browser, DAY, signer};
 
 const LIST: &str = "Name\tEmail\tOffice\tMember since\tShare capital\tArrears\n\
@@ -83,8 +84,8 @@ async fn discard(officer: &mut Browser, group: &str, reason: &str) {
 pub(crate) async fn the_treasurer_reads_why_the_shares_were_discarded_until_a_listed_member_is_erased()
  {
     let site = site().await;
-    let (group, mut members) = site.found_complete(&[], LIST).await;
-    site.enter_drafts(&group, &mut members[1], &[]).await;
+    let (group, mut members) = found_complete(&site, &[], LIST).await;
+    enter_drafts(&site, &group, &mut members[1], &[]).await;
     discard(&mut members[0], &group, "Priya paid in cash").await;
     members[1]
         .open("/")
@@ -112,7 +113,7 @@ pub(crate) async fn the_treasurer_reads_why_the_shares_were_discarded_until_a_li
 #[tokio::test]
 async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agreed() {
     let site = site().await;
-    let (group, mut members) = site.gather_complete(&MONEY, LIST).await;
+    let (group, mut members) = gather_complete(&site, &MONEY, LIST).await;
     members[1]
         .open(&at(&group, "opening"))
         .await
@@ -137,7 +138,7 @@ async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agre
         status == 200 && prepared["balance"].is_object(),
         "{prepared}"
     );
-    site.enter_drafts(&group, tom, &[]).await;
+    enter_drafts(&site, &group, tom, &[]).await;
     tom.open("/").await.lacks("Check the opening figures");
     assert_eq!(balances(tom, &group).await, [[0, 0]; 3]);
     priya
@@ -157,8 +158,13 @@ async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agre
     // Maya finds a mistake, and Tom has to type only that amount again.
     discard(maya, &group, "Priya paid 20 in cash").await;
     tom.open("/").await.shows(200, "Check the opening figures");
-    site.enter_drafts(&group, tom, &[("corrected-arrears", "Priya Shah: 40")])
-        .await;
+    enter_drafts(
+        &site,
+        &group,
+        tom,
+        &[("corrected-arrears", "Priya Shah: 40")],
+    )
+    .await;
     confirm_accounts(maya, &group).await;
     assert_eq!(
         balances(tom, &group).await,
@@ -186,7 +192,7 @@ async fn the_figures_count_only_once_the_treasurer_and_a_second_member_have_agre
 #[tokio::test]
 async fn a_joining_date_is_shown_but_gives_no_vote() {
     let site = site().await;
-    let (group, mut maya) = site.create_complete(&[], LIST).await;
+    let (group, mut maya) = create_complete(&site, &[], LIST).await;
     site.wait(15 * DAY).await;
     site.act(
         &mut maya,
@@ -219,9 +225,8 @@ async fn a_joining_date_is_shown_but_gives_no_vote() {
 #[tokio::test]
 async fn an_officer_corrects_joining_dates_as_a_spreadsheet_writes_them() {
     let site = site().await;
-    let (group, mut members) = site
-        .found_complete(&[], &LIST.replace("Chair", "Secretary"))
-        .await;
+    let (group, mut members) =
+        found_complete(&site, &[], &LIST.replace("Chair", "Secretary")).await;
     let [maya, _, priya] = members.as_mut_slice() else {
         panic!("three members have joined");
     };
@@ -318,7 +323,7 @@ async fn a_program_founds_a_complete_group() {
 async fn a_discarded_balance_returns_as_a_draft_and_money_says_what_it_lacks() {
     let site = site().await;
     let list = "Name,Email,Office\nMaya Okafor,maya@example.org,Chair\nTom Becker,tom@example.org,Treasurer\nPriya Shah,priya@example.org,";
-    let (group, mut members) = site.found_complete(&MONEY, list).await;
+    let (group, mut members) = found_complete(&site, &MONEY, list).await;
     let [_, tom, priya] = members.as_mut_slice() else {
         panic!("three members have joined");
     };
@@ -340,7 +345,7 @@ async fn a_discarded_balance_returns_as_a_draft_and_money_says_what_it_lacks() {
         .await
         .shows(200, "the books are still empty");
 
-    site.enter_drafts(&group, tom, &[]).await;
+    enter_drafts(&site, &group, tom, &[]).await;
     priya
         .open(&money)
         .await
@@ -359,7 +364,7 @@ async fn a_discarded_balance_returns_as_a_draft_and_money_says_what_it_lacks() {
         250_000
     );
 
-    site.enter_drafts(&group, tom, &[("balance", "2050")]).await;
+    enter_drafts(&site, &group, tom, &[("balance", "2050")]).await;
     let entry = form(priya.open(&books).await, "confirm-entry");
     site.act(priya, &books, &entry, &[]).await;
     priya
@@ -374,7 +379,7 @@ async fn a_discarded_balance_returns_as_a_draft_and_money_says_what_it_lacks() {
 #[tokio::test]
 async fn the_treasurer_is_warned_of_entries_that_the_drafted_balance_may_include() {
     let site = site().await;
-    let (group, mut members) = site.found_complete(&MONEY, LIST).await;
+    let (group, mut members) = found_complete(&site, &MONEY, LIST).await;
     let page = at(&group, "opening");
     members[1].open(&page).await.lacks("already have entries");
     let income = [
@@ -394,7 +399,7 @@ async fn the_treasurer_is_warned_of_entries_that_the_drafted_balance_may_include
 #[tokio::test]
 async fn a_balance_that_was_recorded_by_hand_isnt_offered_again() {
     let site = site().await;
-    let (group, mut members) = site.found_complete(&[("balance", "1000")], LIST).await;
+    let (group, mut members) = found_complete(&site, &[("balance", "1000")], LIST).await;
     site.fund(&group, &mut members[1..]).await;
     assert_eq!(
         get(&members[1], &group, "books/opening").await["money"]["balance"],
@@ -405,7 +410,7 @@ async fn a_balance_that_was_recorded_by_hand_isnt_offered_again() {
 #[tokio::test]
 async fn a_balance_from_a_statement_replaces_the_founders() {
     let site = site().await;
-    let (group, mut members) = site.found_complete(&[("balance", "1000")], LIST).await;
+    let (group, mut members) = found_complete(&site, &[("balance", "1000")], LIST).await;
     let file = "Date,Description,Amount,Balance\n2025-12-03,Grant,400.00,1200.00\n2025-12-09,Rent,-200.00,1000.00";
     let statement = json!({ "content": cosmwasm_std::to_base64(file) });
     assert_eq!(
@@ -431,13 +436,13 @@ async fn a_balance_from_a_statement_replaces_the_founders() {
 async fn a_late_member_owes_the_same_dues_and_an_absent_one_keeps_his_share() {
     let site = site().await;
     let list = format!("{LIST}\nWes Hill\t\t\t\t70\t");
-    let (group, mut maya) = site.create_complete(&MONEY, &list).await;
+    let (group, mut maya) = create_complete(&site, &MONEY, &list).await;
     let mails = mail_invitations(&site, &group, &mut maya, 2).await;
     let link = link_in(mail_to(&mails, "Tom"));
     let mut members = [maya, site.club.try_to_join(&group, &link, "Tom").await];
     site.wait(15 * DAY).await;
     site.confirm_officers(&group, &mut members).await;
-    site.enter_drafts(&group, &mut members[1], &[]).await;
+    enter_drafts(&site, &group, &mut members[1], &[]).await;
     confirm_accounts(&members[0], &group).await;
 
     site.wait(50 * DAY).await;

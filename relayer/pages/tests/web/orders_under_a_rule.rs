@@ -3,10 +3,11 @@
 use folkmoot_group::charter::Round;
 use folkmoot_group::msg::{ContentView, QueryMsg};
 use folkmoot_rules::{ProposalId, Rule, Seconds};
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
+use super::complete_group::found_complete;
 use super::first_officers::site;
-use super::venture::{Venture, at};
 use super::{Browser, key_of};
 
 const LIST: &str =
@@ -53,7 +54,7 @@ async fn a_proposal_under_a_rule_is_sealed_and_shares_a_batch_with_a_plain_one()
     let mut site = site().await;
     let round = Round::new(Rule::three_quarters(), Seconds::days(7));
     let rules = json!([{ "special_rule": { "name": "major", "round": round } }]).to_string();
-    let (group, mut hikers) = site.found_complete(&[("rules", &rules)], LIST).await;
+    let (group, mut hikers) = found_complete(&site, &[("rules", &rules)], LIST).await;
     site.hikers = group;
     let group = &site.hikers;
     let contract = site.club.world.contract(group);

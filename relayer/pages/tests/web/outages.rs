@@ -59,15 +59,17 @@ async fn a_mail_that_a_stop_cuts_short_is_sent_again_under_the_same_id() {
         mails = club.mail() => panic!("the server has not answered for {mails:?}"),
         mail = has_come => mail,
     };
-    club.relay.stop().await.unwrap();
-    club.mailbox.hangs.store(false, Ordering::SeqCst);
+    club.site.relay.stop().await.unwrap();
+    club.site.mailbox.hangs.store(false, Ordering::SeqCst);
 
-    club.world
+    club.site
+        .world
         .propose("Ann", &club.group, "An oar", vec![])
         .await;
-    club.relay = club
+    club.site.relay = club
+        .site
         .world
-        .relay_from(&club.config, &[("club", &club.group)])
+        .relay_from(&club.site.config, &[("club", &club.group)])
         .await;
     let mails = club.mail().await;
     let [next, again] = &mails[..] else {
@@ -86,7 +88,7 @@ async fn a_server_that_stops_ends_its_event_streams_instead_of_cutting_them_off(
     let url = format!("{}{}", club.relay.api_url(), club.at("events"));
     let mut stream = club.world.http.get(url).send().await.unwrap();
     assert!(stream.chunk().await.unwrap().is_some());
-    club.relay.stop().await.unwrap();
+    club.site.relay.stop().await.unwrap();
     let rest = stream.bytes().await;
     assert!(rest.is_ok(), "{rest:?}");
 }

@@ -7,9 +7,9 @@ use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_mail::Mail;
 use harness::browser::{Browser, between};
 use harness::mailbox::END_OF_MESSAGE;
+use harness::wait::wait_for;
 
 use super::coop::{Coop, LIST};
 use super::lost_devices::new_phone;
@@ -52,17 +52,6 @@ pub(super) fn recipient(mail: &str) -> String {
     between(mail, "To: ", "\n").to_owned()
 }
 
-/// Waits in real time, for the web app's background tasks.
-pub(super) async fn eventually(what: &str, mut is_done: impl AsyncFnMut() -> bool) {
-    let waiting = async {
-        while !is_done().await {
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
-    };
-    let waited = tokio::time::timeout(Duration::from_secs(90), waiting).await;
-    assert!(waited.is_ok(), "still waiting for {what}");
-}
-
 impl Coop {
     /// Has Eve mail everybody who needs a link, and doesn't wait for the mail.
     pub(super) async fn start_mailing(&mut self, batch: u32) {
@@ -75,46 +64,11 @@ impl Coop {
     /// Reloads the page of the first batch until it has a text.
     pub(super) async fn batch_shows(&mut self, text: &str) -> &mut Browser {
         let page = self.at("invitations/1");
-        eventually(text, async || {
+        wait_for(text, async || {
             self.eve.open(&page).await.html.contains(text)
         })
         .await;
         &mut self.eve
-    }
-}
-
-impl Club {
-    pub(super) async fn restarted_with_mail(mut self, url: &str) -> Self {
-        let site = self.config.pages.as_mut().unwrap();
-        site.mail = Some(Mail::new(url, "club@example.org").unwrap());
-        self.restarted().await
-    }
-
-    /// Collects mail, and advances the clock by `step` seconds whenever none arrives.
-    async fn mails_over_time(&self, count: usize, step: u64) -> Vec<String> {
-        let mut all = Vec::new();
-        eventually("the mail to arrive", async || {
-            let new = self.mailbox.new_mail();
-            if new.is_empty() {
-                self.waits(Duration::from_secs(step)).await;
-            }
-            all.extend(new);
-            all.len() >= count
-        })
-        .await;
-        all
-    }
-
-    /// Returns the level and the finding of the mail check in `/readyz`.
-    pub(super) async fn mail_health(&self) -> (String, String) {
-        let url = format!("{}/readyz", self.relay.admin_url());
-        let response = self.world.http.get(url).send().await.unwrap();
-        let readiness: serde_json::Value = response.json().await.unwrap();
-        let mut checks = readiness["checks"].as_array().into_iter().flatten();
-        let check = checks.find(|check| check["name"] == "mail");
-        let check = check.unwrap_or_else(|| panic!("no mail check in {readiness}"));
-        let text = |field: &str| check[field].as_str().unwrap().to_owned();
-        (text("level"), text("found"))
     }
 }
 
@@ -176,7 +130,7 @@ async fn every_invitation_arrives_once_through_a_server_that_throttles() {
     let expected = [RATE_LIMIT, MINUTE_LIMIT, GMAIL_QUOTA, MICROSOFT_QUOTA];
     assert!(replies.is_superset(&expected.into()), "{replies:?}");
     let batch = coop.api("invitations/1");
-    eventually("every invitation to count as sent", async || {
+    wait_for("every invitation to count as sent", async || {
         let (_, details) = coop.eve.api_get(&batch).await;
         details["counts"]["sending"] == 0 && details["counts"]["undelivered"] == 0
     })
@@ -338,7 +292,7 @@ async fn a_restart_while_sending_shows_the_rest_as_not_sent() {
     coop.club = coop.club.restarted().await;
     coop.club.mailbox.is_down.store(false, Ordering::SeqCst);
     let mut mails = Vec::new();
-    eventually("the news of joining", async || {
+    wait_for("the news of joining", async || {
         mails.extend(coop.club.mail_after(5).await);
         mails.concat().contains("You have joined Corner Shop")
     })

@@ -3,38 +3,17 @@
 use std::time::Duration;
 
 use harness::club::{HIKERS, SWIMMERS};
+use harness::setup::Setup;
+use harness::site::{heights, settle_linked};
+use harness::venture::{Planned, TERMS, Venture};
 
 use super::Browser;
-use super::setup::{Part, Parts, Setup, array};
-use super::two_sites::{TwoSites, heights, settle_clubs};
-use super::venture::{Planned, TERMS, Venture};
+use super::two_sites::TwoSites;
 
 const OPEN_VENTURE: &str = "button primary full\" href=\"/groups/";
 
 /// The members of the Hikers and of the Swimmers.
 pub(super) type Members = ([Browser; 3], [Browser; 3]);
-
-impl Parts for (TwoSites, Members) {
-    fn into_parts(self) -> Vec<Part> {
-        let (TwoSites { town, country }, (hikers, swimmers)) = self;
-        vec![
-            town.into_part(hikers.into()),
-            country.into_part(swimmers.into()),
-        ]
-    }
-
-    fn from_parts(parts: Vec<Part>) -> Self {
-        let [(town, hikers), (country, swimmers)] = array(parts).map(Venture::from_part);
-        (TwoSites { town, country }, (array(hikers), array(swimmers)))
-    }
-}
-
-impl Venture {
-    /// Returns the address that this site gives to others.
-    pub(super) fn url(&self) -> String {
-        self.club.relay.site().unwrap().url().to_owned()
-    }
-}
 
 impl TwoSites {
     /// Creates `town.hikers` and `country.swimmers`, each with $1,000.
@@ -160,11 +139,11 @@ impl TwoSites {
         path: &str,
         is_ready: impl Fn(&str) -> bool,
     ) {
-        let clubs = [&self.town.club, &self.country.club];
+        let clubs = [&self.town.club.site, &self.country.club.site];
         let mut settled_at = Vec::new();
         for _ in 0..3_000 {
             if heights(&clubs).await != settled_at {
-                settled_at = settle_clubs(&clubs).await;
+                settled_at = settle_linked(&clubs).await;
             }
             if is_ready(&member.open(path).await.html) {
                 return;

@@ -6,13 +6,13 @@ use folkmoot_protocol::links::proxy::msg::{InstantiateMsg, ProxyMsg};
 use folkmoot_protocol::links::{LinkError, LinkStatus, Stage};
 use folkmoot_services::group_names::host_of;
 use folkmoot_services::secret::id_of;
+use harness::venture::{Planned, TERMS, Venture, at};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
 use super::host::become_host;
 use super::paired::press_answer;
 use super::two_sites::TwoSites;
-use super::venture::{Planned, TERMS, Venture, at};
 use super::{Browser, DAY, between};
 
 const OPEN: &str = "/api/v1/partner-links/open";

@@ -1,19 +1,19 @@
 //! What the account holder's site does with the claims of the joint group's site.
 
+use harness::browser::{form, upload};
 use harness::mutation::{change, mutate};
+use harness::setup::Setup;
+use harness::venture::books::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
+use harness::venture::{TERMS, Venture, at, settle_sites};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
 use test_support::effort::cases;
 
-use super::books::{form, upload};
-use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
 use super::paired::{Members, press_answer};
 use super::payments_to_check::confirm_twice;
 use super::remote_steps::save_page;
-use super::setup::Setup;
-use super::two_sites::{TwoSites, settle_sites};
-use super::venture::{TERMS, Venture, at};
+use super::two_sites::TwoSites;
 use super::{Browser, DAY, between};
 
 const HAND_OVER: &str = "must transfer";

@@ -1,9 +1,9 @@
 //! The links that invite a group to a joint venture, and the checks on its terms.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Planned, TERMS, Venture};
 use serde_json::json;
 
-use super::venture::{Planned, TERMS, Venture};
 use super::{DAY, key_of};
 
 const HIKERS: [&str; 3] = ["Hana", "Hugo", "Hedy"];

@@ -1,6 +1,6 @@
 //! The Money page's download of the ballots behind each payment.
 
-use super::venture::{Venture, at};
+use harness::venture::{Venture, at};
 
 #[tokio::test]
 async fn a_member_gets_her_own_clubs_ballots_and_only_the_vote_of_a_private_partner() {

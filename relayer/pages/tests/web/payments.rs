@@ -2,37 +2,10 @@
 
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::Stage;
-use folkmoot_rules::{Choice, ProposalId, SeatId, Seconds};
+use folkmoot_rules::{SeatId, Seconds};
 
 use super::rules_editor::{review, save_part};
 use super::{Browser, Club, charter, spend};
-
-impl Club {
-    pub(super) async fn passes(&self, proposal: ProposalId) {
-        let Self {
-            world,
-            relay,
-            group,
-            ..
-        } = self;
-        world.vote("Ann", group, proposal, Choice::Yes).await;
-        for name in ["Eve", "Fay"] {
-            world.cast(relay, name, group, proposal, Choice::Yes).await;
-        }
-        self.while_polling(world.until("it has passed", async || {
-            world.proposal(group, proposal).await.tally.seats.present() == 3
-        }))
-        .await;
-    }
-
-    /// Proposes the actions, and passes them.
-    pub(super) async fn decides(&self, actions: Vec<Action>) {
-        let proposed = self.world.propose("Ann", &self.group, "Change", actions);
-        let proposal = proposed.await;
-        self.settles().await;
-        self.passes(proposal).await;
-    }
-}
 
 #[tokio::test]
 async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {

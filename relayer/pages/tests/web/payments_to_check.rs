@@ -1,15 +1,15 @@
 //! An account holder can make every honest payment of a joint group on another site.
 
+use harness::browser::form;
+use harness::venture::books::{CONFIRM, PAY, follow, pay, today};
+use harness::venture::{Backup, TERMS, Venture, at};
 use serde_json::json;
 
-use super::books::form;
-use super::joint_steps::{CONFIRM, PAY, follow, pay, today};
 use super::partner_checks::{
     UNCONFIRMED, funded, funded_with_votes_by_members, pay_shares, request_payment, summary,
 };
-use super::remote_steps::{Backup, save_page};
+use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{TERMS, Venture, at};
 use super::{Browser, DAY};
 
 const CHECK: &str = "Check a joint payment";

@@ -7,9 +7,9 @@ use folkmoot_group::msg::{
 use folkmoot_group::wallet::{Holder, Wallet};
 use folkmoot_rules::{Choice, ProposalId, SeatId, Seconds, Status};
 use folkmoot_services::permissions::{Operation, Role};
+use harness::browser::form;
 use serde_json::{Value, json};
 
-use super::books::form;
 use super::books_api::submit;
 use super::coop::Coop;
 use super::{Browser, DAY, charter, ethereum, member, signer};

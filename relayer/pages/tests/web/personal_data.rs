@@ -9,7 +9,7 @@ use serde_json::json;
 use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::inventory::{classified, connect, contents};
-use super::rules_editor::save_part;
+use super::rules_editor::{propose_edits, save_part};
 use super::{Browser, DAY, between, ethereum};
 
 /// Each is in one of the things that Hal writes, or that are stored about him.
@@ -316,7 +316,7 @@ async fn a_former_name_and_objections_are_erased() {
         let (ada, page) = (&mut members[0], format!("propose/{kind}"));
         if kind == "role" {
             save_part(ada.open(&coop.at(&page)).await, fields).await;
-            coop.club.propose_edits(ada).await;
+            propose_edits(&coop.club, ada).await;
             // A change to the rules is discussed for a week first.
             coop.wait(7 * DAY).await;
         } else {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::partners::BARBECUE;
-use super::venture::{Venture, at};
+use harness::venture::{BARBECUE, Venture, at};
+
 use super::{Browser, between};
 
 /// The last is what a page says of a group that it can't find.

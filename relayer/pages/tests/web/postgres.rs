@@ -173,18 +173,18 @@ async fn a_site_keeps_its_files_until_it_is_moved() {
     // Setting `postgres` alone loses nothing.
     club.config.postgres = Some(Secret(url));
     for is_moved in [false, true] {
-        club.relay.stop().await.unwrap();
+        club.site.relay.stop().await.unwrap();
         if is_moved {
             assert_eq!(move_to_postgres(&layout).await.unwrap().len(), 3);
             let forgetful = Config {
                 postgres: None,
-                ..club.config.clone()
+                ..club.site.config.clone()
             };
             let error = forgetful.relayer_database().unwrap_err().to_string();
             assert!(error.contains("relay.db.moved was moved to"), "{error}");
         }
-        club.relay = (club.world)
-            .relay_from(&club.config, &[("club", &club.group)])
+        club.site.relay = (club.site.world)
+            .relay_from(&club.site.config, &[("club", &club.group)])
             .await;
         club.settles().await;
         assert_eq!(sqlite_files(&club.world).is_empty(), is_moved);
@@ -246,14 +246,14 @@ async fn a_member_sees_her_vote_on_a_process_that_lags() {
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn a_relayer_that_loses_its_postgres_setting_refuses_to_start() {
     let club = Club::open().await.restarted().await;
-    club.relay.stop().await.unwrap();
+    club.site.relay.stop().await.unwrap();
     let forgetful = Config {
         postgres: None,
-        ..club.config.clone()
+        ..club.site.config.clone()
     };
-    let environment = Environment::new(club.world.clock.clone());
+    let environment = Environment::new(club.site.world.clock.clone());
     let started = start(&forgetful, Signers::default(), environment).await;
     let error = started.unwrap_err().to_string();
     assert!(error.contains("postgres is missing"), "{error}");
-    assert_eq!(sqlite_files(&club.world), [""; 0]);
+    assert_eq!(sqlite_files(&club.site.world), [""; 0]);
 }

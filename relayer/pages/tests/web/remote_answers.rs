@@ -1,10 +1,11 @@
 //! A swimmer answers a federation's invitation for the venture, which is on the Hikers' site.
 
+use harness::venture::{Planned, TERMS, Venture};
+
 use super::Browser;
 use super::paired::{Members, press_answer};
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Planned, TERMS, Venture};
 
 /// Has the Rowers invite the venture. Returns their address, their members and their plan.
 async fn invite(site: &Venture) -> (String, [Browser; 3], Planned) {

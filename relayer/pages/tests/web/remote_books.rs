@@ -1,10 +1,11 @@
 //! The books of a venture whose partners are on two sites.
 
-use super::books::{form, upload};
-use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, follow, pay};
+use harness::browser::{form, upload};
+use harness::venture::at;
+use harness::venture::books::{CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, follow, pay};
+
 use super::remote_steps::assert_pages_work;
 use super::two_sites::TwoSites;
-use super::venture::at;
 use super::{Browser, DAY, between};
 
 /// Checks that a former partner's member is told so, finds the refund, and gets no link into the venture.

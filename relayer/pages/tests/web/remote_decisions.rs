@@ -1,15 +1,12 @@
 //! Members of a joint venture that is hosted on another site read, discuss, propose and vote at home.
 
+use harness::browser::form;
+use harness::venture::{BARBECUE, Backup, at};
 use serde_json::{Value, json};
 
-use super::books::form;
 use super::host::{become_host, manage};
-use super::partners::BARBECUE;
-use super::remote_steps::{
-    Backup, NO_CONTENT, SENT, assert_pages_work, delete_own_comment, save_page,
-};
+use super::remote_steps::{NO_CONTENT, SENT, assert_pages_work, delete_own_comment, save_page};
 use super::two_sites::TwoSites;
-use super::venture::at;
 use super::{Browser, DAY, between, ethereum};
 
 #[tokio::test]

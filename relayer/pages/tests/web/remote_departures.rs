@@ -1,13 +1,12 @@
 //! What two sites know of each other after a member's erasure, and after a group has left.
 
+use harness::browser::{form, upload};
+use harness::venture::books::{CONFIRM, PAY_SHARE};
+use harness::venture::{BARBECUE, Backup, Venture, at};
 use serde_json::Value;
 
-use super::books::{form, upload};
-use super::joint_steps::{CONFIRM, PAY_SHARE};
-use super::partners::BARBECUE;
-use super::remote_steps::{Backup, save_page};
+use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
 use super::{Browser, DAY};
 
 #[tokio::test]

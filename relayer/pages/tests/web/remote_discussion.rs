@@ -2,14 +2,13 @@
 
 use std::time::Duration;
 
+use harness::browser::form;
+use harness::venture::{BARBECUE, at};
 use serde_json::{Value, json};
 
-use super::books::form;
 use super::paired::Members;
-use super::partners::BARBECUE;
 use super::remote_steps::{assert_pages_work, delete_own_comment, save_page};
 use super::two_sites::TwoSites;
-use super::venture::at;
 use super::{Browser, DAY, between};
 
 const DATES: [(&str, &str); 4] = [

@@ -3,6 +3,7 @@
 use folkmoot_api::charter::Stage;
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::Seconds;
+use harness::venture::{Planned, TERMS, at};
 use serde_json::{Value, json};
 
 use super::bank_accounts::set_account;
@@ -10,7 +11,6 @@ use super::books_api::submit;
 use super::paired::Members;
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Planned, TERMS, at};
 use super::{Browser, DAY};
 
 const TASK: &str = "/dues/accounts/5";

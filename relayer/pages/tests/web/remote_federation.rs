@@ -2,13 +2,12 @@
 
 use std::pin::Pin;
 
+use harness::venture::{BARBECUE, Venture, at, settle_sites};
 use serde_json::json;
 
 use super::paired::press_answer;
-use super::partners::BARBECUE;
 use super::remote_steps::{SENT, assert_pages_work, delete_own_comment};
-use super::two_sites::{TwoSites, settle_sites};
-use super::venture::{Venture, at};
+use super::two_sites::TwoSites;
 use super::{Browser, DAY, between};
 
 /// Steps are boxed, because three sites' futures would overflow a test's stack.

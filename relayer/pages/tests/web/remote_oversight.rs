@@ -1,12 +1,13 @@
 //! The Swimmers oversee the Hikers from another site.
 
-use super::books::form;
-use super::joint_steps::PAY;
+use harness::browser::form;
+use harness::setup::Setup;
+use harness::venture::at;
+use harness::venture::books::PAY;
+
 use super::paired::Members;
 use super::remote_steps::{assert_pages_work, save_page};
-use super::setup::Setup;
 use super::two_sites::TwoSites;
-use super::venture::at;
 use super::{DAY, between};
 
 const WAITING: &str = "Waiting for Swimmers";

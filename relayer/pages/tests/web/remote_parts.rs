@@ -1,16 +1,17 @@
 //! Settlements between partners on two sites.
 
-use super::bank_accounts::set_account;
-use super::bank_transfers::DIFFERENCE;
-use super::books::form;
-use super::joint_steps::{
+use harness::browser::form;
+use harness::venture::books::{
     CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, assert_plain, follow, pay, today,
 };
+use harness::venture::{Venture, at};
+
+use super::bank_accounts::set_account;
+use super::bank_transfers::DIFFERENCE;
 use super::partner_checks::{funded, request_payment};
 use super::payments_to_check::{confirm_twice, record_fee};
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 const BALANCE: &str = "Settle your group&#39;s balance with a venture";

@@ -4,59 +4,16 @@ use folkmoot_protocol::links::{LinkFault, LinkStatus};
 use folkmoot_services::health::Level;
 use folkmoot_services::link_health;
 use folkmoot_words::Words;
+use harness::browser::upload;
+use harness::venture::{BARBECUE, Venture, at};
 use serde_json::{Value, json};
 
-use super::books::upload;
-use super::partners::BARBECUE;
 use super::remote_steps::{NO_CONTENT, save_page};
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
-use super::{Browser, Secret, between};
+use super::{Browser, between};
 
 const BALLOT: &str = "id=\"form-vote\"";
 const NEEDS_UPGRADE: &str = "This site needs an upgrade";
-
-impl Venture {
-    /// Changes the web app's database, to give it the state that another release or a long life would have left.
-    pub(super) async fn execute(&self, statement: &'static str) {
-        let config = &self.club.config;
-        let changed = match &config.postgres {
-            Some(Secret(url)) => {
-                let db = sqlx::PgPool::connect(url).await.unwrap();
-                sqlx::query(statement)
-                    .execute(&db)
-                    .await
-                    .unwrap()
-                    .rows_affected()
-            }
-            None => {
-                let file = config.database.with_extension("pages.sqlite");
-                let db = sqlx::SqlitePool::connect(file.to_str().unwrap())
-                    .await
-                    .unwrap();
-                sqlx::query(statement)
-                    .execute(&db)
-                    .await
-                    .unwrap()
-                    .rows_affected()
-            }
-        };
-        assert!(changed > 0, "{statement}");
-    }
-
-    fn link_health(&self) -> Level {
-        link_health::check(self.link()).level
-    }
-
-    async fn accept_with(&self, honest: &str, attachments: &[Value]) {
-        let mut page: Value = serde_json::from_str(honest).unwrap();
-        page["items"]
-            .as_array_mut()
-            .unwrap()
-            .extend_from_slice(attachments);
-        self.accept_json(&page.to_string()).await;
-    }
-}
 
 /// Has the country receive a proposal with a field that it doesn't know. Returns the page of the Swimmers' vote.
 async fn propose_as_a_later_release(sites: &TwoSites, hana: &mut Browser) -> String {
@@ -70,6 +27,19 @@ async fn propose_as_a_later_release(sites: &TwoSites, hana: &mut Browser) -> Str
     country.set_connected(true).await;
     sites.settles().await;
     country.newest(&country.swimmers).await
+}
+
+fn link_level(site: &Venture) -> Level {
+    link_health::check(site.link()).level
+}
+
+async fn accept_with(site: &Venture, honest: &str, attachments: &[Value]) {
+    let mut page: Value = serde_json::from_str(honest).unwrap();
+    page["items"]
+        .as_array_mut()
+        .unwrap()
+        .extend_from_slice(attachments);
+    site.accept_json(&page.to_string()).await;
 }
 
 #[tokio::test]
@@ -113,7 +83,7 @@ async fn an_unreadable_proposal_is_reported_and_read_after_an_upgrade_without_th
             Some(env!("CARGO_PKG_VERSION"))
         );
         assert!(link.backlog.is_empty(), "{:?}", link.backlog);
-        assert_eq!(site.link_health(), Level::Ok);
+        assert_eq!(link_level(site), Level::Ok);
     }
 
     let vote = Box::pin(propose_as_a_later_release(&sites, &mut hana)).await;
@@ -126,10 +96,7 @@ async fn an_unreadable_proposal_is_reported_and_read_after_an_upgrade_without_th
     hana.open(&sites.paths_of(1)[0])
         .await
         .shows(200, "The site of Swimmers needs an upgrade");
-    assert_eq!(
-        [town, country].map(Venture::link_health),
-        [Level::Warning; 2]
-    );
+    assert_eq!([town, country].map(link_level), [Level::Warning; 2]);
 
     // Removing the field has the same effect as a release that knows it.
     town.set_connected(false).await;
@@ -147,7 +114,7 @@ async fn an_unreadable_proposal_is_reported_and_read_after_an_upgrade_without_th
         .lacks(NEEDS_UPGRADE);
     town.set_connected(true).await;
     sites.settles().await;
-    assert_eq!([town, country].map(Venture::link_health), [Level::Ok; 2]);
+    assert_eq!([town, country].map(link_level), [Level::Ok; 2]);
 }
 
 #[tokio::test]
@@ -178,7 +145,7 @@ async fn every_item_that_is_set_aside_is_counted_and_can_be_erased() {
         json!({ "kind": "item", "body": { "key": "a\u{0}b", "item": 1 } }),
         json!({ "kind": "part", "body": { "key": "text/x", "offset": 9, "data": "?", "is_last": true } }),
     ];
-    country.accept_with(&honest, &strange).await;
+    accept_with(country, &honest, &strange).await;
     sites.settles().await;
     let backlog = country.link().backlog;
     assert_eq!(
@@ -189,7 +156,7 @@ async fn every_item_that_is_set_aside_is_counted_and_can_be_erased() {
     assert!(country.club.stores("Hedwiga").await);
 
     let erasure = json!({ "kind": "removed", "body": { "key": "song/1" } });
-    country.accept_with(&honest, &[erasure]).await;
+    accept_with(country, &honest, &[erasure]).await;
     sites.settles().await;
     assert_eq!(country.link().backlog.unreadable, 1);
     assert!(!country.club.stores("Hedwiga").await);
@@ -245,7 +212,7 @@ async fn receipts_come_last_and_never_take_a_proposals_room() {
     sam.open(&here)
         .await
         .shows(200, "has no room for some of what was sent from here");
-    assert_eq!(town.link_health(), Level::Warning);
+    assert_eq!(link_level(town), Level::Warning);
 
     let first_page = country.shared_json().await;
     assert!(first_page.contains("Tents") && !first_page.contains("\"kind\":\"file\""));

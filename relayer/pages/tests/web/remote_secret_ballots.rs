@@ -1,15 +1,14 @@
 //! A club votes in secret on a joint decision of another site.
 
 use folkmoot_booth::Selection;
+use harness::venture::{BARBECUE, Venture};
 
-use super::assembly::{BYLAWS, NAMES};
+use super::assembly::{BYLAWS, NAMES, counts_as_teller, sets_up_tellers, votes_in_secret};
 use super::paired::Members;
-use super::partners::BARBECUE;
 use super::remote_steps::SENT;
-use super::rules_editor::save_bylaws;
+use super::rules_editor::{propose_edits, save_bylaws};
 use super::silent_partners::{SILENT, summarise_one_ballot, until_silence_ends};
 use super::two_sites::TwoSites;
-use super::venture::Venture;
 use super::{Browser, DAY, ethereum};
 
 /// Creates a public club of five whose votes on joint decisions are secret.
@@ -46,7 +45,7 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
         members[0].open(&country.club.at(page)).await;
         if page == "propose/bylaws" {
             save_bylaws(&mut members[0], fields).await;
-            country.club.propose_edits(&mut members[0]).await;
+            propose_edits(&country.club, &mut members[0]).await;
         } else {
             country
                 .club
@@ -69,7 +68,7 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
         sites.wait(14 * DAY).await;
         sites.wait(1).await;
         if page == "propose/tellers" {
-            country.club.sets_up_tellers().await;
+            sets_up_tellers(&country.club).await;
         }
     }
     members
@@ -130,10 +129,7 @@ async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
         } else {
             Selection::Yes
         };
-        country
-            .club
-            .votes_in_secret(name, &own_vote, seat, &choice)
-            .await;
+        votes_in_secret(&country.club, name, &own_vote, seat, &choice).await;
     }
     sites.settles().await;
     hikers[1]
@@ -157,7 +153,7 @@ async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
         sites.wait(DAY / 2).await;
     }
     for teller in ["Eve", "Gus"] {
-        country.club.counts(teller, &own_vote).await;
+        counts_as_teller(&country.club, teller, &own_vote).await;
     }
     sites.wait(1).await;
     hikers[1]

@@ -2,96 +2,17 @@
 
 pub(super) use harness::browser::save_page;
 
-use folkmoot_daemon::config::Config;
-use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
-use harness::world::SavedFiles;
-use serde_json::Value;
+use harness::setup::Setup;
+use harness::venture::at;
+use harness::venture::books::{CONFIRM, PAY_SHARE};
 
-use super::joint_steps::{CONFIRM, PAY_SHARE};
 use super::paired::Members;
 use super::plain_words::crawl;
-use super::setup::Setup;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
-use super::{Browser, World, between};
+use super::{Browser, between};
 
 pub(super) const NO_CONTENT: &str = "its wording hasn&#39;t arrived";
 pub(super) const SENT: &str = "and not counted yet";
-
-/// A site's chain and SQLite databases. A relayer that kept its database would send the lost proposals again.
-#[derive(Default)]
-pub(super) struct Backup {
-    chain: Value,
-    files: SavedFiles,
-}
-
-impl Venture {
-    pub(super) async fn backed_up(self, backup: &mut Backup) -> Self {
-        self.restarted(async |world: &World, _: &mut Config| {
-            backup.chain = world.snapshot().await;
-            backup.files = SavedFiles::read(world.folder.path(), "relay.");
-        })
-        .await
-    }
-
-    /// Puts a backup in the site's place, and starts a new epoch as `folkmoot restore` does. The time doesn't go back.
-    pub(super) async fn restored(self, backup: &Backup) -> Self {
-        let site = self
-            .restarted(async |world: &World, config: &mut Config| {
-                let before = world.now().await;
-                world.roll_back(backup.chain.clone()).await;
-                world
-                    .advance(before.saturating_sub(world.now().await) + 1)
-                    .await;
-                // The files get new names, because SQLite may still be closing the old ones.
-                backup.files.write(world.folder.path(), "restored-");
-                config.database.set_file_name("restored-relay.db");
-            })
-            .await;
-        let link = site.link();
-        site.links().start_epoch(&link.own().proxy).await.unwrap();
-        site
-    }
-
-    /// Returns the site's only link.
-    pub(super) fn link(&self) -> LinkStatus {
-        self.links().statuses().remove(0)
-    }
-
-    pub(super) async fn set_connected(&self, is_connected: bool) {
-        self.links().set_enabled(is_connected).await.unwrap();
-    }
-
-    /// Returns everything that the site shares on its link, which must fit in one page.
-    pub(super) async fn shared_page(&self) -> AttachmentPage {
-        let attachments = self.club.relay.site().unwrap().attachments();
-        let page = attachments.outgoing(&self.link(), None).await;
-        page.unwrap().unwrap()
-    }
-
-    pub(super) async fn shared_json(&self) -> String {
-        serde_json::to_string(&self.shared_page().await).unwrap()
-    }
-
-    /// Stores a page as if the link's partner had sent it.
-    pub(super) async fn accept_json(&self, page: &str) {
-        let attachments = self.club.relay.site().unwrap().attachments();
-        let page = serde_json::from_str(page).unwrap();
-        attachments.accept(&self.link(), page).await.unwrap();
-    }
-
-    /// Checks that no text is in the state of a group or of a proxy.
-    pub(super) async fn assert_off_chain(&self, groups: &[&str], texts: &[&str]) {
-        let links = self.links().statuses();
-        let proxies = links.iter().map(|link| link.own().proxy.as_str());
-        for contract in proxies.chain(groups.iter().copied()) {
-            let state = self.club.world.raw_state(contract).await;
-            for text in texts {
-                assert!(!state.contains(text), "{contract} has {text}");
-            }
-        }
-    }
-}
 
 impl TwoSites {
     /// Like [`Self::with_venture`], with both shares paid and confirmed.

@@ -2,10 +2,10 @@
 
 use folkmoot_database::Database;
 use folkmoot_services::{database, restores};
+use harness::venture::books::{PAY, PAY_SHARE, follow, pay};
+use harness::venture::{Venture, at};
 
 use super::DAY;
-use super::joint_steps::{PAY, PAY_SHARE, follow, pay};
-use super::venture::{Venture, at};
 
 const WARNING: &str = "This transfer may already have been made";
 

@@ -23,13 +23,14 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
     let (_, token) = eve.api_post(&tokens, &json!({ "name": "Report" })).await;
     let cookies = eve.cookies;
 
-    club.relay.stop().await.unwrap();
-    let database = club.config.database.with_extension("pages.sqlite");
+    club.site.relay.stop().await.unwrap();
+    let database = club.site.config.database.with_extension("pages.sqlite");
     let recorded = folkmoot_runtime::record_restore(&database, GENESIS - DAY..GENESIS, true);
     assert_eq!(recorded.await.unwrap(), 1);
-    club.relay = club
+    club.site.relay = club
+        .site
         .world
-        .relay_from(&club.config, &[("club", &club.group)])
+        .relay_from(&club.site.config, &[("club", &club.group)])
         .await;
     club.settles().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;

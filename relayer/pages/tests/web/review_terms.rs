@@ -1,7 +1,8 @@
 //! The promises in the terms of oversight, and the texts on a review's page.
 
+use harness::venture::{Venture, at};
+
 use super::remote_steps::save_page;
-use super::venture::{Venture, at};
 use super::{DAY, between};
 
 #[tokio::test]
@@ -141,7 +142,7 @@ async fn a_veto_with_a_vote_is_named_when_signed_and_reaches_a_member_who_has_re
     let (site, mut team, mut overseers) = Venture::overseen().await;
     site.pay_supplier(&site.hikers, &mut team, "A hot tub", "400")
         .await;
-    let read = super::books::form(team[1].open("/").await, "seen");
+    let read = harness::browser::form(team[1].open("/").await, "seen");
     team[1].send(&read, &[]).await.lacks("Recently decided");
     // This cookie lasts for a minute.
     team[1].cookies.remove("folkmoot-seen");

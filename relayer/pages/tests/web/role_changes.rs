@@ -5,12 +5,12 @@ use folkmoot_api::charter::{Allowance, Role};
 use folkmoot_api::msg::CharterView;
 use folkmoot_rules::Seconds;
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 use serde_json::json;
 
 use crate::every_proposal::form::fill_in;
 use crate::remote_steps::save_page;
 use crate::rules_editor::review;
-use crate::venture::{Venture, at};
 
 async fn roles(site: &Venture, group: &str) -> Vec<Role> {
     let query = json!({ "charter": {} });

@@ -11,61 +11,6 @@ use sqlx::sqlite::{SqliteConnectOptions, SqlitePool};
 
 use super::{Browser, Club, DAY, between, charter, ethereum, member, signer, spend};
 
-impl Club {
-    /// Rolls the chain back, and gives the relayer time to notice.
-    async fn rolls_back(&self, snapshot: Value) {
-        self.world.roll_back(snapshot).await;
-        for _ in 0..3 {
-            self.world.clock.advance(Duration::from_secs(10));
-            self.relay.settle().await.unwrap();
-        }
-        self.settles().await;
-    }
-
-    /// Passes and executes a proposal, and returns its ballots' receipts. `void` are receipts for a lost proposal with the
-    /// same number.
-    async fn adopts(&self, title: &str, action: Action, void: &[String]) -> Vec<String> {
-        let Self {
-            world,
-            relay,
-            group,
-            ..
-        } = self;
-        let proposal = world.propose("Ann", group, title, vec![action]).await;
-        for receipt in void {
-            assert_eq!(
-                world.final_receipt(relay, receipt).await["state"],
-                "refused"
-            );
-        }
-        world.vote("Ann", group, proposal, Choice::Yes).await;
-        let mut receipts = Vec::new();
-        for name in ["Eve", "Fay"] {
-            receipts.push(world.cast(relay, name, group, proposal, Choice::Yes).await);
-        }
-        self.settles().await;
-        // The relayer may have executed it already.
-        drop(
-            world
-                .call("Ann", group, &ExecuteMsg::Execute { proposal })
-                .await,
-        );
-        self.settles().await;
-        receipts
-    }
-
-    async fn admits(&self, name: &str, void: &[String]) -> Vec<String> {
-        let seat = signer(name);
-        self.adopts(name, Action::AdmitSeat { seat }, void).await
-    }
-
-    async fn signed_in(&self, name: &'static str, page: &str) -> Browser {
-        let mut browser = Browser::of(&self.relay, name).await;
-        browser.sign_in(&self.at(page)).await;
-        browser
-    }
-}
-
 #[track_caller]
 fn assert_absent(browser: &Browser, texts: &[&str]) {
     for text in texts {
@@ -75,6 +20,54 @@ fn assert_absent(browser: &Browser, texts: &[&str]) {
             browser.path
         );
     }
+}
+
+/// Rolls the chain back, and gives the relayer time to notice.
+async fn rolls_back(club: &Club, snapshot: Value) {
+    club.world.roll_back(snapshot).await;
+    for _ in 0..3 {
+        club.world.clock.advance(Duration::from_secs(10));
+        club.relay.settle().await.unwrap();
+    }
+    club.settles().await;
+}
+
+/// Passes and executes a proposal, and returns its ballots' receipts. `void` are receipts for a lost proposal with the
+/// same number.
+async fn adopts(club: &Club, title: &str, action: Action, void: &[String]) -> Vec<String> {
+    let (world, relay, group) = (&club.world, &club.relay, &club.group);
+    let proposal = world.propose("Ann", group, title, vec![action]).await;
+    for receipt in void {
+        assert_eq!(
+            world.final_receipt(relay, receipt).await["state"],
+            "refused"
+        );
+    }
+    world.vote("Ann", group, proposal, Choice::Yes).await;
+    let mut receipts = Vec::new();
+    for name in ["Eve", "Fay"] {
+        receipts.push(world.cast(relay, name, group, proposal, Choice::Yes).await);
+    }
+    club.settles().await;
+    // The relayer may have executed it already.
+    drop(
+        world
+            .call("Ann", group, &ExecuteMsg::Execute { proposal })
+            .await,
+    );
+    club.settles().await;
+    receipts
+}
+
+async fn admits(club: &Club, name: &str, void: &[String]) -> Vec<String> {
+    let seat = signer(name);
+    adopts(club, name, Action::AdmitSeat { seat }, void).await
+}
+
+async fn signed_in_at(club: &Club, name: &'static str, page: &str) -> Browser {
+    let mut browser = Browser::of(&club.relay, name).await;
+    browser.sign_in(&club.at(page)).await;
+    browser
 }
 
 #[tokio::test]
@@ -89,7 +82,8 @@ async fn a_lost_payment_disappears_while_the_chain_is_still_shorter_than_before(
     for _ in 0..40 {
         club.world.advance(1).await;
     }
-    club.adopts(
+    adopts(
+        &club,
         "Pay the miller",
         spend(&club.world.address("Ann"), 100),
         &[],
@@ -101,7 +95,7 @@ async fn a_lost_payment_disappears_while_the_chain_is_still_shorter_than_before(
         .shows(200, ">€99<")
         .shows(200, "miller");
 
-    club.rolls_back(snapshot).await;
+    rolls_back(&club, snapshot).await;
     eve.open(&club.at("treasury")).await.shows(200, ">€100<");
     assert_absent(&eve, &[">€99<", "miller"]);
     eve.open(&club.at("proposals/2")).await.shows(404, "");
@@ -122,13 +116,8 @@ async fn the_journal_notices_a_rollback_that_the_relayer_has_no_record_of() {
         .propose("Ann", &club.group, "Pay the miller", vec![])
         .await;
     club.settles().await;
-    let Club {
-        world,
-        relay,
-        group,
-        config,
-        ..
-    } = club;
+    let Club { site, group } = club;
+    let (relay, world, config) = (site.relay, site.world, site.config);
     relay.stop().await.unwrap();
     world.roll_back(snapshot).await;
     for suffix in ["", "-wal", "-shm"] {
@@ -158,7 +147,7 @@ async fn comments_and_files_do_not_move_to_a_proposal_that_gets_the_same_number(
         .await;
     club.settles().await;
     let (kept, lost) = (club.at("proposals/1/talk"), club.at("proposals/2/talk"));
-    let mut eve = club.signed_in("Eve", "proposals/1/talk").await;
+    let mut eve = signed_in_at(&club, "Eve", "proposals/1/talk").await;
     eve.send("post", &[("words", "A tent is good")]).await;
     eve.open(&lost)
         .await
@@ -171,7 +160,7 @@ async fn comments_and_files_do_not_move_to_a_proposal_that_gets_the_same_number(
     }
     let file = format!("/files/{}", between(&eve.html, "href=\"/files/", "\""));
 
-    club.rolls_back(snapshot).await;
+    rolls_back(&club, snapshot).await;
     club.world
         .propose("Ann", &club.group, "Sell the van", vec![])
         .await;
@@ -180,7 +169,7 @@ async fn comments_and_files_do_not_move_to_a_proposal_that_gets_the_same_number(
     assert_absent(&eve, &["pay at once", "invoice.txt"]);
     eve.attach("van.txt", "A van").await.shows(200, "van.txt");
     eve.open(&kept).await.shows(200, "A tent is good");
-    let mut fay = club.signed_in("Fay", "talk").await;
+    let mut fay = signed_in_at(&club, "Fay", "talk").await;
     fay.open(&file).await.shows(404, "");
     // The author can still read, download and delete all of it.
     eve.open("/my-words").await.shows(200, "pay at once");
@@ -191,8 +180,8 @@ async fn comments_and_files_do_not_move_to_a_proposal_that_gets_the_same_number(
 async fn posts_answers_and_candidacies_do_not_move_to_a_member_who_gets_the_same_seat() {
     let club = Club::with_a_treasurer().await;
     let snapshot = club.world.snapshot().await;
-    let receipts = club.admits("Gus", &[]).await;
-    let mut eve = club.signed_in("Eve", "talk").await;
+    let receipts = admits(&club, "Gus", &[]).await;
+    let mut eve = signed_in_at(&club, "Eve", "talk").await;
     eve.send_at("threads/round", "round", &[("question", "How are you?")])
         .await;
     let round = eve.path.clone();
@@ -207,7 +196,7 @@ async fn posts_answers_and_candidacies_do_not_move_to_a_member_who_gets_the_same
         .await;
     let poll = eve.path.clone();
     eve.send("answer", &[("poll-answer", "0")]).await;
-    let mut gus = club.signed_in("Gus", "talk").await;
+    let mut gus = signed_in_at(&club, "Gus", "talk").await;
     gus.open(&round)
         .await
         .send("post", &[("words", "Glad to be here")])
@@ -225,9 +214,9 @@ async fn posts_answers_and_candidacies_do_not_move_to_a_member_who_gets_the_same
         .await
         .shows(200, "An idea");
 
-    club.rolls_back(snapshot).await;
-    club.admits("Hal", &receipts).await;
-    let mut hal = club.signed_in("Hal", "talk").await;
+    rolls_back(&club, snapshot).await;
+    admits(&club, "Hal", &receipts).await;
+    let mut hal = signed_in_at(&club, "Hal", "talk").await;
     assert_absent(hal.shows(200, "How are you?"), &["An idea"]);
     hal.open(&gus.path).await.shows(404, "");
     assert_absent(hal.open(&round).await, &["Glad"]);
@@ -256,7 +245,7 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
     club = club.restarted_for(&[("cell", &cell)]).await;
     club.group = cell;
     club.settles().await;
-    let mut eve = club.signed_in("Eve", "talk").await;
+    let mut eve = signed_in_at(&club, "Eve", "talk").await;
     let meeting = [
         ("title", "Assembly"),
         ("when", "2026-02-01T19:30"),
@@ -289,7 +278,7 @@ async fn a_group_that_gets_the_address_of_a_lost_one_starts_without_its_discussi
         .await;
     assert_eq!(again, club.group);
     club.relay.refresh_pages().await.unwrap();
-    let mut fay = club.signed_in("Fay", "talk").await;
+    let mut fay = signed_in_at(&club, "Fay", "talk").await;
     fay.shows(200, "id=\"threads\"").lacks("Who is leaving?");
     fay.open(&club.at("meetings"))
         .await
@@ -317,7 +306,7 @@ async fn a_proposal_that_gets_the_number_of_a_lost_one_is_mailed() {
         .propose("Ann", &club.group, "Miller", vec![])
         .await;
     assert!(club.mail().await.concat().contains("Miller"));
-    club.rolls_back(snapshot).await;
+    rolls_back(&club, snapshot).await;
     club.world.propose("Ann", &club.group, "Van", vec![]).await;
     assert!(club.mail().await.concat().contains("Van"));
     assert_eq!(club.mail().await, [""; 0]);
@@ -354,7 +343,7 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         .bind(ethereum("Eve").address());
     older.bind(poll).execute(&db).await.unwrap();
     club = club.restarted().await;
-    let mut eve = club.signed_in("Eve", "proposals/2/talk").await;
+    let mut eve = signed_in_at(&club, "Eve", "proposals/2/talk").await;
     eve.shows(200, "pay at once");
     let waiting = "SELECT count(*) FROM posts WHERE seat_since = 0";
     let is_migrated = async || {
@@ -368,7 +357,7 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         .until("the older posts are anchored", is_migrated)
         .await;
 
-    club.rolls_back(snapshot).await;
+    rolls_back(&club, snapshot).await;
     for number in [2, 3] {
         let id = club
             .world

@@ -1,13 +1,13 @@
 //! The page on which a secretary records a meeting, and the page on which members confirm its results.
 
 use harness::club::NewClub;
+use harness::venture::at;
 use serde_json::json;
 
 use super::coop::{Coop, corner_shop};
 use super::first_officers::site;
 use super::meetings::{call, time};
 use super::remote_steps::save_page;
-use super::venture::at;
 use super::{Browser, DAY, between};
 
 /// Enters a meeting that voted in the room an hour ago. Returns Eve on its page, and its number.

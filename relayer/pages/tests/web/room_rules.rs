@@ -1,12 +1,13 @@
 //! The rules and first terms of a group that elects in the room.
 
 use folkmoot_words::Words;
+use harness::venture::{Venture, at};
 use serde_json::json;
 
+use super::complete_group::found_complete;
 use crate::first_officers::{role, site};
 use crate::remote_steps::save_page;
 use crate::rules_editor::{edit, open_part, press, review, rules_of};
-use crate::venture::{Venture, at};
 use crate::{Browser, between};
 
 /// The chain starts on 1 January 2026.
@@ -84,7 +85,7 @@ async fn first_terms_end_at_the_next_meeting_but_last_at_most_a_whole_term() {
     ] {
         let site = site().await;
         let answers = [("first-officer-meeting", meeting)];
-        let (group, _) = site.found_complete(&answers, LIST).await;
+        let (group, _) = found_complete(&site, &answers, LIST).await;
         let board = role(&site, &group, "board").await;
         let mut holders = board.holders;
         holders.sort_by_key(|holder| holder.seat);
@@ -101,7 +102,7 @@ async fn first_terms_end_at_the_next_meeting_but_last_at_most_a_whole_term() {
 async fn a_group_that_already_elects_in_the_room_adds_the_handover_by_a_vote() {
     let site = site().await;
     let rules = json!([{ "elect_in_room": true }]).to_string();
-    let (group, mut members) = site.found_complete(&[("rules", &rules)], LIST).await;
+    let (group, mut members) = found_complete(&site, &[("rules", &rules)], LIST).await;
     let maya = members[0].open(&at(&group, "propose/rule")).await;
     edit(maya, "elections", &[]).await;
     maya.shows(200, "name=\"rules\" value=\"[]\"");
@@ -124,7 +125,7 @@ async fn a_group_that_changes_its_usual_quorum_is_told_that_elections_keep_their
     const WARNING: &str = "Elections keep their own quorum";
     let site = site().await;
     let rules = json!([{ "elect_in_room": true }]).to_string();
-    let (group, mut members) = site.found_complete(&[("rules", &rules)], LIST).await;
+    let (group, mut members) = found_complete(&site, &[("rules", &rules)], LIST).await;
     let maya = members[0].open(&at(&group, "propose/rule")).await;
     maya.lacks(WARNING);
     edit(maya, "procedure:ordinary", &[("rule-quorum", "25%")]).await;

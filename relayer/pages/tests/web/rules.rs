@@ -9,7 +9,7 @@ use folkmoot_words::{Language, Words};
 
 use super::coop::{Coop, LIST};
 use super::remote_steps::save_page;
-use super::rules_editor::{edit, review};
+use super::rules_editor::{edit, propose_edits, review};
 use super::{Browser, CharterSpec, Club, between, charter, spend};
 
 const ORDINARY: &str = "procedure:ordinary";
@@ -28,7 +28,7 @@ async fn an_edit_of_a_rule_changes_only_what_was_edited() {
 
     let part = format!("procedure:{}", saved.procedures[0].name);
     edit(&mut eve, &part, &[("rule-days", "5")]).await;
-    club.propose_edits(&mut eve).await;
+    propose_edits(&club, &mut eve).await;
     let changes = vec![RuleChange::Procedure {
         name: saved.procedures[0].name.clone(),
         set: ProcedureSetting::Period(Seconds::days(5)),

@@ -1,11 +1,11 @@
 //! The editor for the table of rules in an existing group, and its REST routes.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
 use super::every_proposal::form::fill_in;
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
 use super::{Browser, Club, DAY, Secret, between};
 
 pub(super) type Answers<'a> = &'a [(&'a str, &'a str)];
@@ -84,14 +84,6 @@ pub(super) async fn save_bylaws(member: &mut Browser, answers: Answers<'_>) {
     member.shows(200, "Who decides what");
 }
 
-impl Club {
-    /// Proposes the changes that the member's editor holds.
-    pub(super) async fn propose_edits(&self, member: &mut Browser) {
-        self.while_polling(review(member)).await;
-        self.while_polling(member.sign()).await;
-    }
-}
-
 async fn remove(member: &mut Browser, part: &str) {
     open_part(member, part).await;
     press(member, "save-rule", &[], ("button", "remove-rule")).await;
@@ -112,6 +104,12 @@ pub(super) async fn rules_of(member: &Browser, group: &str) -> Value {
 fn matters(rules: &Value) -> Vec<&str> {
     let rows = rules["table"].as_array().unwrap().iter();
     rows.map(|row| row["matter"].as_str().unwrap()).collect()
+}
+
+/// Proposes the changes that the member's editor holds.
+pub(super) async fn propose_edits(club: &Club, member: &mut Browser) {
+    club.while_polling(review(member)).await;
+    club.while_polling(member.sign()).await;
 }
 
 #[tokio::test]

@@ -3,8 +3,10 @@
 use folkmoot_booth::Selection;
 use serde_json::json;
 
-use super::assembly::NAMES;
-use super::{Action, Browser, Club, Holder, SeatSpec, Seconds, between, charter, member};
+use super::assembly::{
+    NAMES, appoints_tellers, approves, counts_as_teller, open_assembly, votes_in_secret,
+};
+use super::{Action, Browser, Holder, SeatSpec, Seconds, between, charter, member};
 
 fn allows_wasm(browser: &Browser) -> bool {
     browser.headers["content-security-policy"]
@@ -16,10 +18,10 @@ fn allows_wasm(browser: &Browser) -> bool {
 #[tokio::test]
 async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_count() {
     let (club, page) = (
-        Club::assembly(&["notice-for-statement"]).await,
+        open_assembly(&["notice-for-statement"]).await,
         "proposals/4",
     );
-    club.appoints_tellers().await;
+    appoints_tellers(&club).await;
     // With a proxy among only nine voters, a demand for secrecy would be refused.
     let admit = json!({ "admit_seat": { "seat": super::signer("Max") } });
     super::motions::decide(&club, vec![serde_json::from_value(admit).unwrap()]).await;
@@ -38,7 +40,7 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
     )
     .await;
     club.signs("Fay", page, "demand-secrecy", &[]).await;
-    let mut eve = club.visit("Eve", page).await;
+    let mut eve = club.opens("Eve", page).await;
     eve.shows(200, "1 of 2 so far")
         .shows(200, "Others can see who demanded it")
         .lacks("form-vote");
@@ -73,11 +75,10 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
             .shows(422, "");
     }
     for (seat, name) in (1..=5).zip(NAMES) {
-        club.votes_in_secret(name, page, seat, &Selection::Yes)
-            .await;
+        votes_in_secret(&club, name, page, seat, &Selection::Yes).await;
     }
-    club.votes_in_secret("Eve", page, 8, &Selection::No).await;
-    club.visit("Lou", page)
+    votes_in_secret(&club, "Eve", page, 8, &Selection::No).await;
+    club.opens("Lou", page)
         .await
         .shows(200, "cast by Eve as delegate")
         .shows(200, "6 of 10 voted")
@@ -94,22 +95,22 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
         .await
         .shows(200, "being counted");
     eve.open("/").await.shows(200, "proposals/4/count");
-    club.counts("Eve", page).await;
-    club.counts("Gus", page).await;
+    counts_as_teller(&club, "Eve", page).await;
+    counts_as_teller(&club, "Gus", page).await;
     eve.open(&club.at(page))
         .await
         .shows(200, "Your ballot was counted")
         .shows(200, "83% in favour");
     assert!(!allows_wasm(&eve));
-    club.visit("Fay", "proposals/4/count")
+    club.opens("Fay", "proposals/4/count")
         .await
         .shows(200, "The count is complete");
 }
 
 #[tokio::test]
 async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_tellers() {
-    let (mut club, lead_time) = (Club::assembly(&["bylaw-upstream"]).await, Seconds::days(3));
-    club.appoints_tellers().await;
+    let (mut club, lead_time) = (open_assembly(&["bylaw-upstream"]).await, Seconds::days(3));
+    appoints_tellers(&club).await;
     let holder = Holder::Group {
         address: club.group.clone(),
         lead_time,
@@ -134,7 +135,7 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
         .propose("Ann", &club.group, "Join", vec![join])
         .await;
     club.settles().await;
-    club.approves(3).await;
+    approves(&club, 3).await;
     club.world
         .propose("Ann", &joint, "A barbecue", vec![])
         .await;
@@ -148,8 +149,7 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
         .lacks("name=\"choice\"");
     assert!(allows_wasm(&eve));
     for (seat, name) in (1..=5).zip(NAMES) {
-        club.votes_in_secret(name, mirror, seat, &Selection::Yes)
-            .await;
+        votes_in_secret(&club, name, mirror, seat, &Selection::Yes).await;
     }
     eve.open(&above)
         .await
@@ -157,7 +157,7 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
         .shows(200, "Your ballot is in the box");
     club.skip(2).await;
     eve.open(&above).await.shows(200, "The tellers count it by");
-    club.counts("Fay", mirror).await;
+    counts_as_teller(&club, "Fay", mirror).await;
     club.skip(1).await;
     eve.open(&above)
         .await

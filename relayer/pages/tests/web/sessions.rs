@@ -33,11 +33,12 @@ async fn is_signed_in(club: &Club, cookies: &Cookies) -> bool {
 
 /// Stops the relayer, runs `meanwhile`, and starts the relayer again.
 async fn restart(mut club: Club, meanwhile: impl Future<Output = ()>) -> Club {
-    club.relay.stop().await.unwrap();
+    club.site.relay.stop().await.unwrap();
     meanwhile.await;
-    club.relay = club
+    club.site.relay = club
+        .site
         .world
-        .relay_from(&club.config, &[("club", &club.group)])
+        .relay_from(&club.site.config, &[("club", &club.group)])
         .await;
     club.settles().await;
     club

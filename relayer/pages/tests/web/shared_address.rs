@@ -5,18 +5,18 @@ use std::collections::BTreeSet;
 use folkmoot_daemon::config::Limits;
 use folkmoot_services::founding::links::ANYBODY;
 use futures::future::join_all;
+use harness::venture::Venture;
 
-use super::venture::Venture;
 use super::{Browser, Club, between, ethereum};
 
 async fn restart_with(mut club: Club, change: impl FnOnce(&mut Limits)) -> Club {
     change(&mut club.config.limits);
-    club.relay.stop().await.unwrap();
+    club.site.relay.stop().await.unwrap();
     let groups: Vec<_> = (!club.group.is_empty())
         .then_some(("club", club.group.as_str()))
         .into_iter()
         .collect();
-    club.relay = club.world.relay_from(&club.config, &groups).await;
+    club.site.relay = club.site.world.relay_from(&club.site.config, &groups).await;
     club.settles().await;
     club
 }

@@ -3,10 +3,10 @@
 use folkmoot_commons::Kind;
 use folkmoot_hub::Hub;
 use folkmoot_services::secret::random_token;
+use harness::browser::form;
+use harness::venture::books::{assert_balance, assert_plain, follow, pay};
+use harness::venture::{Venture, at};
 
-use super::books::form;
-use super::joint_steps::{assert_balance, assert_plain, follow, pay};
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 const DOWNLOAD: &str = "/my-data?format=json";
@@ -62,69 +62,67 @@ async fn export_and_erase(swimmers: &mut [Browser; 3], owner: &mut Browser, book
         .lacks("Sue");
 }
 
-impl Venture {
-    pub(super) fn hub(&self) -> Option<&Hub> {
-        let commons = &self.club.relay.site().unwrap().on_demand;
-        commons.get().map(AsRef::as_ref)
-    }
+pub(super) fn hub_of(site: &Venture) -> Option<&Hub> {
+    let commons = &site.club.relay.site().unwrap().on_demand;
+    commons.get().map(AsRef::as_ref)
+}
 
-    /// The relayer's clock is stopped, so the background jobs don't run by themselves.
-    pub(super) async fn conclude(&self) {
-        self.wait(1).await;
-        self.hub().unwrap().settle().await.unwrap();
-    }
+/// The relayer's clock is stopped, so the background jobs don't run by themselves.
+pub(super) async fn conclude(site: &Venture) {
+    site.wait(1).await;
+    hub_of(site).unwrap().settle().await.unwrap();
+}
 
-    pub(super) async fn adopt(&self, club: &str, members: &mut [Browser; 3]) {
-        self.decide(club, members, "yes").await;
-        assert_plain(&members[0]);
-        self.conclude().await;
-    }
+pub(super) async fn adopt(site: &Venture, club: &str, members: &mut [Browser; 3]) {
+    site.decide(club, members, "yes").await;
+    assert_plain(&members[0]);
+    conclude(site).await;
+}
 
-    pub(super) async fn start_sharing(
-        &self,
-        venture: &str,
-        club: &str,
-        members: &mut [Browser; 3],
-    ) {
-        let before = self.view(club).await.proposals;
-        let page = at(venture, "sharing");
-        assert_plain(members[0].open(&page).await.shows(200, "without a vote"));
-        self.act(
-            &mut members[0],
-            &page,
-            "start-sharing",
-            &[("mandate", "200")],
-        )
-        .await;
-        self.adopt(club, members).await;
-        assert_eq!(self.view(club).await.proposals, before + 1);
-    }
+pub(super) async fn start_sharing(
+    site: &Venture,
+    venture: &str,
+    club: &str,
+    members: &mut [Browser; 3],
+) {
+    let before = site.view(club).await.proposals;
+    let page = at(venture, "sharing");
+    assert_plain(members[0].open(&page).await.shows(200, "without a vote"));
+    site.act(
+        &mut members[0],
+        &page,
+        "start-sharing",
+        &[("mandate", "200")],
+    )
+    .await;
+    adopt(site, club, members).await;
+    assert_eq!(site.view(club).await.proposals, before + 1);
+}
 
-    /// Books some hours, starting in an hour.
-    pub(super) async fn book(&self, van: &str, hours: i64, driver: &mut Browser) -> String {
-        let start = self.hub().unwrap().now().unwrap() + chrono::TimeDelta::hours(1);
-        let end = start + chrono::TimeDelta::hours(hours);
-        let [begins, ends] = [start, end].map(|at| at.format("%FT%R").to_string());
-        let period = [("begins", begins.as_str()), ("ends", ends.as_str())];
-        record(driver, van, "booking_requested", &period).await
-    }
+/// Books some hours, starting in an hour.
+pub(super) async fn book(site: &Venture, van: &str, hours: i64, driver: &mut Browser) -> String {
+    let start = hub_of(site).unwrap().now().unwrap() + chrono::TimeDelta::hours(1);
+    let end = start + chrono::TimeDelta::hours(hours);
+    let [begins, ends] = [start, end].map(|at| at.format("%FT%R").to_string());
+    let period = [("begins", begins.as_str()), ("ends", ends.as_str())];
+    record(driver, van, "booking_requested", &period).await
+}
 
-    /// Like [`Self::book`], and has both sides confirm the hand-over and the return.
-    pub(super) async fn borrow(
-        &self,
-        van: &str,
-        hours: i64,
-        driver: &mut Browser,
-        owner: &mut Browser,
-    ) -> String {
-        let booking = self.book(van, hours, driver).await;
-        owner.open(van).await.shows(200, "Sue").shows(200, &booking);
-        for step in ["booking_handed_over", "booking_returned"] {
-            record(driver, &booking, step, &[]).await;
-            record(owner, &booking, step, &[]).await;
-        }
-        booking
+/// Like [`book`], and has both sides confirm the hand-over and the return.
+pub(super) async fn borrow(
+    site: &Venture,
+    van: &str,
+    hours: i64,
+    driver: &mut Browser,
+    owner: &mut Browser,
+) -> String {
+    let booking = book(site, van, hours, driver).await;
+    owner.open(van).await.shows(200, "Sue").shows(200, &booking);
+    for step in ["booking_handed_over", "booking_returned"] {
+        record(driver, &booking, step, &[]).await;
+        record(owner, &booking, step, &[]).await;
     }
+    booking
 }
 
 #[tokio::test]
@@ -139,14 +137,26 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
     let database = site.club.config.commons_database().unwrap();
     assert!(!folkmoot_hub::is_used(&database).await.unwrap());
 
-    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.hikers,
+        &mut hikers,
+    ))
+    .await;
     follow(&mut swimmers[0], "Ask your group to share resources").await;
     assert_eq!(swimmers[0].path, at(&site.venture, "sharing"));
-    Box::pin(site.start_sharing(&site.venture, &site.swimmers, &mut swimmers)).await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.swimmers,
+        &mut swimmers,
+    ))
+    .await;
     swimmers[0].open("/").await.lacks("to share resources");
 
     let van = offer(&mut hikers[0], "Van").await;
-    let booking = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    let booking = Box::pin(borrow(&site, &van, 2, &mut swimmers[1], &mut hikers[0])).await;
     hikers[1]
         .open(&booking)
         .await
@@ -155,7 +165,7 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
     swimmers[1].open("/").await.shows(200, PUT_TO_VOTE);
     site.act(&mut swimmers[1], &booking, "put-to-vote", &[])
         .await;
-    site.adopt(&site.swimmers, &mut swimmers).await;
+    adopt(&site, &site.swimmers, &mut swimmers).await;
     swimmers[1].open("/").await.lacks(PUT_TO_VOTE);
     hikers[0]
         .open(&booking)
@@ -182,8 +192,8 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
     assert_balance(&mut swimmers[0], &site.swimmers, "$775").await;
     assert_balance(&mut hikers[0], &site.hikers, "$625").await;
 
-    let second = Box::pin(site.borrow(&van, 1, &mut swimmers[1], &mut hikers[0])).await;
-    Box::pin(site.borrow(&van, 3, &mut swimmers[1], &mut hikers[0])).await;
+    let second = Box::pin(borrow(&site, &van, 1, &mut swimmers[1], &mut hikers[0])).await;
+    Box::pin(borrow(&site, &van, 3, &mut swimmers[1], &mut hikers[0])).await;
     Box::pin(site.swimmers_leave(&mut swimmers)).await;
     swimmers[0].open(&van).await.shows(404, "");
     swimmers[0].open(&second).await.shows(200, "$12.50");
@@ -201,15 +211,14 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
         .shows(200, "2 shared costs")
         .shows(200, "$37.50")
         .lacks("needed:");
-    site.adopt(&site.swimmers, &mut swimmers).await;
+    adopt(&site, &site.swimmers, &mut swimmers).await;
     hikers[0].open(&second).await.shows(200, "being paid");
     hikers[0].open("/commons/costs").await.lacks("id=\"owed\"");
     swimmers[0]
         .open(&at(&site.swimmers, "books"))
         .await
         .shows(200, "Pay $50 to");
-    let disputes = site
-        .hub()
+    let disputes = hub_of(&site)
         .unwrap()
         .read(|state| state.of(Kind::Dispute).count());
     assert_eq!(disputes, 0);
@@ -236,8 +245,20 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
     let (club, mut rowers) = Box::pin(site.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
     let terms = [("name", "Boat Shed"), ("partner-1", "Hikers")];
     let plan = site.plan(&mut rowers[0], &club, &terms).await;
-    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
-    Box::pin(site.start_sharing(&site.venture, &site.swimmers, &mut swimmers)).await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.hikers,
+        &mut hikers,
+    ))
+    .await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.swimmers,
+        &mut swimmers,
+    ))
+    .await;
     rowers[0]
         .open("/commons")
         .await
@@ -247,7 +268,7 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
     site.decide(&site.hikers, &mut hikers, "yes").await;
     site.decide(&club, &mut rowers, "yes").await;
     let shed = Venture::started(&mut rowers[0], &plan).await;
-    Box::pin(site.start_sharing(&shed, &club, &mut rowers)).await;
+    Box::pin(start_sharing(&site, &shed, &club, &mut rowers)).await;
 
     let boat = offer(&mut rowers[0], "Dinghy").await;
     hikers[1].open("/commons").await.shows(200, "Dinghy");
@@ -301,7 +322,7 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
             sam.lacks(secret);
         }
     }
-    let hub = site.hub().unwrap();
+    let hub = hub_of(&site).unwrap();
     let caller = hub.caller(&super::key_of("Sam"), None).unwrap();
     let resource = boat.rsplit('/').next().unwrap().parse().unwrap();
     let start = hub.now().unwrap();
@@ -323,11 +344,11 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
     .await;
     rowers[0].open(&roof).await.shows(404, "");
     site.act(&mut hikers[0], &roof, "put-to-vote", &[]).await;
-    site.adopt(&site.hikers, &mut hikers).await;
+    adopt(&site, &site.hikers, &mut hikers).await;
     swimmers[0].open(&roof).await.lacks("private:");
     for _ in ["the offer", "the payment"] {
         site.act(&mut swimmers[0], &roof, "put-to-vote", &[]).await;
-        site.adopt(&site.swimmers, &mut swimmers).await;
+        adopt(&site, &site.swimmers, &mut swimmers).await;
         assert_plain(hikers[0].open(&roof).await.lacks("No vote yet"));
     }
     pay(&mut swimmers[0], "$40").await;
@@ -340,10 +361,22 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
 #[tokio::test]
 async fn an_exchange_and_an_investment_are_paid_from_the_books() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
-    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
-    Box::pin(site.start_sharing(&site.venture, &site.swimmers, &mut swimmers)).await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.hikers,
+        &mut hikers,
+    ))
+    .await;
+    Box::pin(start_sharing(
+        &site,
+        &site.venture,
+        &site.swimmers,
+        &mut swimmers,
+    ))
+    .await;
     let van = offer(&mut hikers[0], "Van").await;
-    let day = site.hub().unwrap().now().unwrap() + chrono::TimeDelta::days(2);
+    let day = hub_of(&site).unwrap().now().unwrap() + chrono::TimeDelta::days(2);
     let day = day.format("%F").to_string();
     let terms = [
         ("first-day", day.as_str()),
@@ -371,14 +404,14 @@ async fn an_exchange_and_an_investment_are_paid_from_the_books() {
         for (club, members) in [(&site.hikers, &mut hikers), (&site.swimmers, &mut swimmers)] {
             site.act(&mut members[0], agreement, "put-to-vote", &[])
                 .await;
-            site.adopt(club, members).await;
+            adopt(&site, club, members).await;
         }
     }
     for steward in [&mut hikers[0], &mut swimmers[0]] {
         let form = "resource_exchange_step_confirmed";
         record(steward, &exchange, form, &[("step", "1")]).await;
     }
-    site.conclude().await;
+    conclude(&site).await;
     record(
         &mut hikers[0],
         &investment,
@@ -392,7 +425,7 @@ async fn an_exchange_and_an_investment_are_paid_from_the_books() {
     for (agreement, amount) in [(&exchange, "$30"), (&investment, "$50")] {
         site.act(&mut swimmers[0], agreement, "put-to-vote", &[])
             .await;
-        site.adopt(&site.swimmers, &mut swimmers).await;
+        adopt(&site, &site.swimmers, &mut swimmers).await;
         pay(&mut swimmers[0], amount).await;
         site.receive(&mut hikers).await;
         assert_plain(

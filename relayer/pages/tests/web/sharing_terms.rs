@@ -2,12 +2,12 @@
 
 use folkmoot_commons::Kind;
 use folkmoot_rules::Seconds;
+use harness::venture::books::{assert_balance, assert_plain, pay};
+use harness::venture::{Planned, Venture, at};
 use serde_json::json;
 
 use super::Browser;
-use super::joint_steps::{assert_balance, assert_plain, pay};
-use super::shared_resources::{PUT_TO_VOTE, offer};
-use super::venture::{Planned, Venture, at};
+use super::shared_resources::{PUT_TO_VOTE, adopt, borrow, conclude, hub_of, offer};
 
 pub(super) const PAY: &str = "pay-within-limit";
 const TASK: &str = "Approve the payment, which needs no vote";
@@ -32,8 +32,8 @@ pub(super) async fn sharing(
     site.agree(&mut hikers[0], &plan.page).await;
     let vote = site.newest(&site.swimmers).await;
     assert_plain(swimmers[1].open(&vote).await.shows(200, "can book up to"));
-    site.adopt(&site.swimmers, &mut swimmers).await;
-    site.adopt(&site.hikers, &mut hikers).await;
+    adopt(&site, &site.swimmers, &mut swimmers).await;
+    adopt(&site, &site.hikers, &mut hikers).await;
     site.venture = Venture::started(&mut hikers[0], &plan).await;
     let van = offer(&mut hikers[0], "Van").await;
     (site, hikers, swimmers, van)
@@ -43,7 +43,7 @@ pub(super) async fn sharing(
 async fn two_votes_form_a_venture_share_a_van_and_pay_for_it() {
     let limits = [("limit", "200"), ("limit-pays", "on")];
     let (site, mut hikers, mut swimmers, van) = Box::pin(sharing(&limits)).await;
-    let booking = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    let booking = Box::pin(borrow(&site, &van, 2, &mut swimmers[1], &mut hikers[0])).await;
     hikers[0].open(&booking).await.lacks(PAY);
     swimmers[0]
         .open("/")
@@ -51,7 +51,7 @@ async fn two_votes_form_a_venture_share_a_van_and_pay_for_it() {
         .shows(200, TASK)
         .lacks(PUT_TO_VOTE);
     site.act(&mut swimmers[0], &booking, PAY, &[]).await;
-    site.conclude().await;
+    conclude(&site).await;
     swimmers[1]
         .open(&booking)
         .await
@@ -79,8 +79,8 @@ async fn two_votes_form_a_venture_share_a_van_and_pay_for_it() {
     }
     assert_eq!(votes, 2);
 
-    site.conclude().await;
-    let hub = site.hub().unwrap();
+    conclude(&site).await;
+    let hub = hub_of(&site).unwrap();
     assert_eq!(hub.read(|state| state.of(Kind::Dispute).count()), 0);
     let id = booking.rsplit('/').next().unwrap().parse().unwrap();
     let mut proofs = hub.read(|state| state.get(id).unwrap().head.proofs.clone());
@@ -93,7 +93,7 @@ async fn two_votes_form_a_venture_share_a_van_and_pay_for_it() {
 #[tokio::test]
 pub(crate) async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enough_is_left() {
     let (site, mut hikers, mut swimmers, van) = Box::pin(sharing(&[("limit", "200")])).await;
-    let first = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    let first = Box::pin(borrow(&site, &van, 2, &mut swimmers[1], &mut hikers[0])).await;
     swimmers[1].open("/").await.shows(200, PUT_TO_VOTE);
     swimmers[0].open(&first).await.lacks(PAY);
 
@@ -106,18 +106,18 @@ pub(crate) async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enou
         &[("paying-limit", "40")],
     )
     .await;
-    site.adopt(&site.swimmers, &mut swimmers).await;
+    adopt(&site, &site.swimmers, &mut swimmers).await;
     site.act(&mut swimmers[0], &first, PAY, &[]).await;
-    site.conclude().await;
+    conclude(&site).await;
     swimmers[0].open(&limit).await.shows(200, "$15 is left");
-    let large = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    let large = Box::pin(borrow(&site, &van, 2, &mut swimmers[1], &mut hikers[0])).await;
     swimmers[0]
         .open(&large)
         .await
         .shows(200, "put-to-vote")
         .lacks(PAY);
 
-    let refused = Box::pin(site.borrow(&van, 1, &mut swimmers[1], &mut hikers[0])).await;
+    let refused = Box::pin(borrow(&site, &van, 1, &mut swimmers[1], &mut hikers[0])).await;
     swimmers[0].open(&refused).await.shows(200, PAY);
     site.act(&mut swimmers[1], &refused, "put-to-vote", &[])
         .await;
@@ -135,7 +135,7 @@ pub(crate) async fn a_limit_covers_paying_only_while_a_decision_says_so_and_enou
 
     site.act(&mut swimmers[0], &limit, "payment-limit", &[])
         .await;
-    site.adopt(&site.swimmers, &mut swimmers).await;
+    adopt(&site, &site.swimmers, &mut swimmers).await;
     swimmers[0]
         .open(&large)
         .await
@@ -161,7 +161,7 @@ async fn a_later_partners_vote_to_join_covers_sharing_too() {
     site.agree(&mut hikers[0], &plan.page).await;
     site.both_agree(&mut hikers, &mut swimmers).await;
     site.agree(&mut rowers[0], &plan.page).await;
-    site.adopt(&club, &mut rowers).await;
+    adopt(&site, &club, &mut rowers).await;
 
     assert_eq!(site.view(&club).await.proposals, 1);
     rowers[1]
@@ -180,7 +180,7 @@ async fn a_later_partners_vote_to_join_covers_sharing_too() {
 async fn a_summary_names_every_amount_and_power_and_shows_an_unknown_action_in_full() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::clubs()).await;
     let sharing = [("sharing", "on"), ("limit", "150"), ("limit-pays", "on")];
-    let terms = [&super::venture::TERMS[..], &sharing[..]].concat();
+    let terms = [&harness::venture::TERMS[..], &sharing[..]].concat();
     let plan = site.plan(&mut hikers[0], &site.hikers, &terms).await;
     site.agree(&mut swimmers[0], &plan.links[0]).await;
     let (start, end) = ("class=\"well effects\"", "<summary>Full terms");

@@ -2,10 +2,10 @@
 
 use folkmoot_chain::Signer;
 use harness::builders::account;
+use harness::venture::{Venture, at};
 
 use super::DAY;
 use super::plain_words::{faults, visible_text};
-use super::venture::{Venture, at};
 
 const PEOPLE: [&str; 3] = ["Hana", "Hugo", "Hedy"];
 

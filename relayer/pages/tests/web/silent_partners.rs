@@ -1,11 +1,10 @@
 //! Removing a partner that ignores joint votes, or whose site has gone.
 
+use harness::venture::{BARBECUE, Planned, Venture, at};
 use serde_json::{Value, json};
 
-use super::partners::BARBECUE;
 use super::remote_steps::save_page;
 use super::two_sites::TwoSites;
-use super::venture::{Planned, Venture, at};
 use super::{Browser, DAY};
 
 const REMOVE: &str = "Remove silent partners";

@@ -1,9 +1,9 @@
 //! The page that checks a statement: its pagination, and the rows that are transfers for approved payments.
 
+use harness::venture::books::today;
 use serde_json::json;
 
 use super::books_steps::{Books, column};
-use super::joint_steps::today;
 use super::remote_steps::save_page;
 use super::{DAY, between};
 

@@ -1,11 +1,12 @@
 //! A group's quota for files, and the files that former members leave behind.
 
+use harness::browser::upload;
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
-use super::books::{DUES, confirm, upload};
+use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::host::become_host;
-use super::venture::{Venture, at};
 use super::{Browser, DAY};
 
 const TASK: &str = "Make room for files";

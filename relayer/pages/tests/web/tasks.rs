@@ -1,8 +1,10 @@
 //! A task is under **To do** until it is done or declined, and the next meeting lists the open ones.
 
+use harness::venture::{Venture, at};
+
+use super::committees::committee_of;
 use super::coop::Coop;
 use super::remote_steps::save_page;
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 const TO_DO: &str = "Open: Paint the door";
@@ -140,7 +142,7 @@ async fn any_member_of_a_subgroup_ends_its_task() {
     site.submit(&mut hikers[0], &site.hikers, "committee", &committee)
         .await;
     site.decide(&site.hikers, &mut hikers, "yes").await;
-    let trails = site.committee_of(&site.hikers, &hikers[1]).await;
+    let trails = committee_of(&site, &site.hikers, &hikers[1]).await;
     let [hana, hugo, hedy] = &mut hikers;
     let form = at(&site.hikers, "threads/task");
     let fields = [("title", "Paint the door"), ("task-subgroup", &trails)];

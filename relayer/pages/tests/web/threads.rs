@@ -2,14 +2,13 @@
 
 use std::sync::atomic::Ordering;
 
+use harness::browser::upload;
+use harness::venture::{BARBECUE, Venture, at};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::books::upload;
 use super::coop::Coop;
-use super::partners::BARBECUE;
 use super::transfer::{IMPORT, new_host};
-use super::venture::{Venture, at};
 use super::{Browser, DAY, between, ethereum};
 
 const KAYAK: [(&str, &str); 2] = [("title", "A <kayak>?"), ("text", "The lake is **close**")];

@@ -7,10 +7,11 @@ use folkmoot_services::founding::links::ANYBODY;
 use folkmoot_services::hosting;
 use folkmoot_services::personal_data::inventory::WEB_APP;
 use folkmoot_services::register::members::set_mail_stopped;
+use harness::browser::{form, upload};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::books::{DUES, confirm, form, upload};
+use super::books::{DUES, confirm};
 use super::coop::Coop;
 use super::inventory::{classified, contents};
 use super::storage::set_quota;

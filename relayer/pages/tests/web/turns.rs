@@ -1,7 +1,8 @@
 //! Rotating roles in an association whose members join by invitation.
 
+use harness::venture::books::follow;
+
 use super::coop::{Coop, corner_shop};
-use super::joint_steps::follow;
 use super::{Browser, DAY, between};
 
 const START: &str = "Start my turn";

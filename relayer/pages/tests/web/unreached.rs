@@ -1,8 +1,9 @@
 //! Officers see whom mail didn't reach, and members can save a meeting in their calendar.
 
+use harness::venture::{Venture, at};
+
 use super::coop::Coop;
 use super::remote_steps::save_page;
-use super::venture::{Venture, at};
 use super::{Browser, Club, between};
 
 const MEETING: [(&str, &str); 3] = [

@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use harness::browser::Browser;
+use harness::browser::{Browser, upload};
 use harness::world::DAY;
 
-use super::books::upload;
 use super::coop::Coop;
 
 const ABANDONED: [&str; 6] = [

@@ -4,7 +4,7 @@ use folkmoot_api::msg::GroupView;
 use folkmoot_founding::{FoundingError, StandardBox};
 use folkmoot_group::contract::CONTRACT_VERSION;
 
-use super::assembly::NAMES;
+use super::assembly::{NAMES, approves};
 use super::elections::vote;
 use super::{Action, Club, Config, Mailbox, QueryMsg, Site, World, charter, member, signer};
 
@@ -52,15 +52,8 @@ async fn club_in(world: World) -> Club {
         pages: Some(Site::default()),
         ..world.config("relay.db")
     };
-    let club = Club {
-        relay: world.relay_from(&config, &[("club", &group)]).await,
-        mailbox: Mailbox::open(),
-        world,
-        group,
-        config,
-    };
-    club.settles().await;
-    club.approves(1).await;
+    let club = Club::start(world, config, Mailbox::open(), group).await;
+    approves(&club, 1).await;
     club
 }
 
@@ -88,7 +81,7 @@ async fn an_older_group_is_offered_the_contract_and_the_ballot_box_until_it_has_
             .await
             .shows(200, "Update")
             .lacks("somebody you trust");
-        club.approves(proposal).await;
+        approves(&club, proposal).await;
         eve.open(&overview)
             .await
             .lacks("See the proposal")
@@ -126,7 +119,7 @@ async fn voters_are_warned_of_an_update_to_other_code() {
         )
         .await;
     club.settles().await;
-    club.visit("Eve", "proposals/2")
+    club.opens("Eve", "proposals/2")
         .await
         .shows(200, "full control of the group");
 }
@@ -181,7 +174,7 @@ async fn an_election_and_its_run_off_finish_with_only_one_contract_updated() {
         club.while_polling(eve.send("review", &[("title", "Update")]))
             .await;
         club.while_polling(eve.sign()).await;
-        club.approves(2).await;
+        approves(&club, 2).await;
         let fields = [
             ("title", "Board"),
             ("places", "2"),
@@ -195,12 +188,12 @@ async fn an_election_and_its_run_off_finish_with_only_one_contract_updated() {
         club.skip(7).await;
         vote(&club, "proposals/3", &["12", "12", "13", "13", "1"]).await;
         club.skip(3).await;
-        club.visit("Hal", "proposals/3")
+        club.opens("Hal", "proposals/3")
             .await
             .shows(200, "Eve took office");
         vote(&club, "proposals/4", &["3"; 5]).await;
         club.skip(3).await;
-        club.visit("Hal", "proposals/4")
+        club.opens("Hal", "proposals/4")
             .await
             .shows(200, "Gus took office");
     }

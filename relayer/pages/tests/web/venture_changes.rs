@@ -1,14 +1,14 @@
 //! A venture's voting days and account holder, and what members see when a partner is late, refuses or leaves.
 
 use folkmoot_protocol::links::{Attachment, AttachmentPage};
+use harness::site::start_relay;
+use harness::venture::{BARBECUE, TERMS, Venture, at};
 use serde_json::{Value, json};
 
-use super::partners::BARBECUE;
 use super::payments_to_check::confirm_twice;
 use super::remote_steps::save_page;
-use super::rules_editor::edit;
-use super::two_sites::{TwoSites, start_relay};
-use super::venture::{TERMS, Venture, at};
+use super::rules_editor::{edit, propose_edits};
+use super::two_sites::TwoSites;
 use super::{Browser, DAY};
 
 async fn newest(site: &Venture, member: &mut Browser, group: &str) -> Value {
@@ -28,7 +28,7 @@ async fn members_get_the_agreed_days_on_both_sites_also_after_a_change() {
     let TwoSites { town, country } = &sites;
     let editor = members.0[0].open(&at(&town.venture, "propose/rule")).await;
     edit(editor, "procedure:ordinary", &[("rule-days", "14")]).await;
-    town.club.propose_edits(editor).await;
+    propose_edits(&town.club, editor).await;
     let change = town.newest(&town.venture).await;
     sites.wait(1).await;
     members.0[0]
@@ -129,7 +129,7 @@ async fn a_club_calls_off_a_plan_that_its_partner_leaves_undecided() {
         .open(&plan.page)
         .await
         .shows(200, "Nobody has anything to pay");
-    super::joint_steps::assert_balance(&mut hikers[0], &site.hikers, "$1,000").await;
+    harness::venture::books::assert_balance(&mut hikers[0], &site.hikers, "$1,000").await;
 }
 
 #[tokio::test]
@@ -289,10 +289,14 @@ async fn closing_warns_of_a_waiting_entry_above_the_form_and_the_ballot() {
 async fn a_venture_on_another_site_opens_straight_after_a_restart() {
     let (mut sites, (_, [mut sam, ..])) = Box::pin(TwoSites::with_venture()).await;
     sites.town.set_connected(false).await;
-    sites.country.club.relay.stop().await.unwrap();
+    sites.country.club.site.relay.stop().await.unwrap();
     // Nothing waits for the site to catch up.
-    sites.country.club.relay =
-        start_relay(&sites.country.club.world, &sites.country.club.config, "").await;
+    sites.country.club.site.relay = start_relay(
+        &sites.country.club.site.world,
+        &sites.country.club.site.config,
+        "",
+    )
+    .await;
     let overview = format!("/groups/{}", sites.country.venture);
     // The site may ask for patience, but must never say that it lacks the group.
     for _ in 0..6_000 {

@@ -1,8 +1,9 @@
 //! Funders learn of a team's payment and veto it, and the team asks for it again.
 
+use harness::venture::{Venture, at};
+
 use super::DAY;
 use super::remote_steps::save_page;
-use super::venture::{Venture, at};
 
 #[tokio::test]
 async fn the_proposer_is_warned_and_only_a_yes_approves_the_repeat() {

@@ -4,9 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use harness::venture::{Venture, at};
+
 use super::plain_words::{crawl, visible_text};
-use super::rules_editor::save_part;
-use super::venture::{Venture, at};
+use super::rules_editor::{propose_edits, save_part};
 use super::{DAY, between, key_of, meetings};
 
 const GLOSSARY: &str = include_str!("../../../../docs/concepts/glossary.md");
@@ -216,7 +217,7 @@ async fn the_rules_and_a_new_review_start_with_their_important_sentences() {
         ("term", "90"),
     ];
     save_part(hana.open(&at(&site.hikers, "propose/role")).await, &role).await;
-    site.club.propose_edits(&mut hana).await;
+    propose_edits(&site.club, &mut hana).await;
     let proposal = format!("proposals/{}", site.view(&site.hikers).await.proposals);
     hana.open(&at(&site.hikers, &proposal)).await;
     assert!(unfolded_words(&hana.html).contains(&"After:"));

@@ -1,10 +1,10 @@
 //! The year's report against the bank, also once the year is long past.
 
+use harness::venture::books::today;
 use serde_json::{Value, json};
 
 use super::DAY;
 use super::books_steps::{Books, column};
-use super::joint_steps::today;
 use super::remote_steps::save_page;
 
 /// Lets time pass, during which Eve and Bo keep their sessions.

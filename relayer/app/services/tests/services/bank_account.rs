@@ -5,11 +5,10 @@ use folkmoot_services::books::bank_account::{self, BankAccounts};
 use folkmoot_services::books::{self, DuesTerms, bank_details};
 use folkmoot_services::{Caller, Context, Error, restores};
 use folkmoot_wallets::normalize_text_signature;
-use harness::club::NewClub;
+use harness::club::{HIKERS, NewClub};
 use harness::keys::Passkey;
+use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
-
-use crate::default_site::{DefaultSite, HIKERS, input};
 
 const DAY: u64 = 86_400;
 
@@ -290,7 +289,10 @@ async fn an_outage_gives_members_the_lost_time_to_object() {
     club.site.wait(8 * DAY).await;
     let visit = club.site.visit("Hana").await;
     let cx = visit.context();
-    club.site.clock.set_outage(cx.now() - 5 * DAY..cx.now());
+    club.site
+        .world
+        .site_clock
+        .set_outage(cx.now() - 5 * DAY..cx.now());
     assert_eq!(club.shown_after(3).await, "First");
     assert_eq!(club.shown_after(2).await, "Second");
 }
@@ -311,7 +313,10 @@ async fn an_outage_gives_a_member_the_lost_time_to_cancel_her_new_details() {
     club.site.wait(8 * DAY).await;
     let visit = club.site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club.address);
-    club.site.clock.set_outage(cx.now() - 8 * DAY..cx.now());
+    club.site
+        .world
+        .site_clock
+        .set_outage(cx.now() - 8 * DAY..cx.now());
 
     let waiting = bank_details::own(cx, group).await.unwrap();
     assert_eq!(waiting.current.as_deref(), Some("Hana's bank"));

@@ -5,10 +5,10 @@ use folkmoot_services::books::{self, ReportQuery, bank_details};
 use folkmoot_services::notices::{Kind, Notice};
 use folkmoot_services::paths;
 use folkmoot_wallets::normalize_text_signature;
+use harness::club::HIKERS;
 use harness::keys::Passkey;
+use harness::site::{DefaultSite, input};
 use serde_json::json;
-
-use crate::default_site::{DefaultSite, HIKERS, input};
 
 const HEDY: SeatId = SeatId(3);
 

@@ -15,10 +15,11 @@ use folkmoot_services::query::Query;
 use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::{self, links, mailed};
 use harness::builders::{charter, ethereum, member, signer};
+use harness::site::Visit;
 use harness::world::World;
 use serde_json::{Value, json};
 
-use crate::site::{Site, Visit};
+use crate::site::Site;
 
 const TENT: ProposalId = ProposalId(1);
 const DAY: u64 = 86_400;

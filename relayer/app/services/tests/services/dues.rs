@@ -20,9 +20,9 @@ use folkmoot_services::books::accounts::{
     self, CorrectionAnswer, Fund, MemberAccount, MemberPayment, WaitingCorrection,
 };
 use folkmoot_services::books::{self, DuesAccount};
+use harness::club::HIKERS;
+use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
-
-use crate::default_site::{DefaultSite, HIKERS, input};
 
 struct Club {
     site: DefaultSite,

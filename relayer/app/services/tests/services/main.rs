@@ -5,7 +5,6 @@
 
 mod bank_account;
 mod books;
-mod default_site;
 mod discussion;
 mod dues;
 mod links;

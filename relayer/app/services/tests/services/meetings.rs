@@ -5,9 +5,10 @@ use std::sync::Arc;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::{Choice, ProposalId, SeatId, Status};
 use folkmoot_services::meetings::{self, MeetingRecord, Subject};
+use harness::club::HIKERS;
+use harness::site::{DefaultSite, input, unix_time};
 use serde_json::json;
 
-use crate::default_site::{DefaultSite, HIKERS, input, unix_time};
 use crate::site::migrate;
 
 const START: &str = "2026-02-01T19:00Z";

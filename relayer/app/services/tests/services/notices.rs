@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use folkmoot_services::notices::changes::Snapshot;
+use harness::club::{HIKERS, SWIMMERS};
+use harness::site::DefaultSite;
 
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS};
-use crate::ventures::Venture;
+use crate::ventures::funded_venture;
 
 const NOBODY: [&str; 0] = [];
 
@@ -43,11 +44,11 @@ async fn only_a_group_that_changed_is_visited() {
 
 #[tokio::test]
 async fn an_edit_in_a_venture_or_a_partner_reaches_both_partners_and_nobody_else() {
-    let venture = Venture::funded().await;
-    let site = &venture.site;
+    let venture = funded_venture().await;
+    let site = &venture.club.site;
     site.add_club("Rowers", &["Ria", "Rob", "Roy"]).await;
     let last = &mut snapshot(site).await;
-    for edited in [&venture.address, &venture.hikers] {
+    for edited in [&venture.venture, &venture.hikers] {
         let names = affected(site, last, Some(edited.as_str())).await;
         assert_eq!(names, ["Hikers", "Summer Committee", "Swimmers"]);
     }

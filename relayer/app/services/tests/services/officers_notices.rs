@@ -3,8 +3,7 @@
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::books::bank_account;
 use folkmoot_services::notices::{self, Reader, Texts};
-
-use crate::default_site::DefaultSite;
+use harness::site::DefaultSite;
 
 const DAY: u64 = 86_400;
 

@@ -14,11 +14,12 @@ use folkmoot_rules::Choice;
 use folkmoot_services::books::{self, Decision};
 use folkmoot_services::{Context, ventures};
 use harness::builders::DAY;
+use harness::club::SWIMMERS;
+use harness::site::input;
 use serde_json::json;
 
 use self::clubs::{Club, finish, founders, pass, spend};
-use crate::default_site::{SWIMMERS, input};
-use crate::ventures::Venture;
+use crate::ventures::{funded_venture, proposed_venture};
 
 #[track_caller]
 fn assert_says(text: &str, wanted: &str) {
@@ -27,7 +28,7 @@ fn assert_says(text: &str, wanted: &str) {
 
 #[tokio::test]
 async fn a_late_partner_bears_no_earlier_cost() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
@@ -41,7 +42,7 @@ async fn a_late_partner_bears_no_earlier_cost() {
     finish(&[hikers, swimmers, paddlers]).await;
     assert_eq!(hikers.refunds().await, [6_667, 3_333, 30_000]);
     let periods = paddlers
-        .books(&venture.address)
+        .books(&venture.venture)
         .await
         .joint
         .unwrap()
@@ -58,14 +59,14 @@ async fn a_late_partner_bears_no_earlier_cost() {
 
 #[tokio::test]
 async fn paying_in_credits_only_the_payer_and_first_fills_its_deficit() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let pay_in = || Decision::PayShare {
-        venture: venture.address.clone(),
+        venture: venture.venture.clone(),
     };
     spend(&both, 50_000).await;
     hikers
-        .propose(&venture.address, Decision::RequestShares { amount: 30_000 })
+        .propose(&venture.venture, Decision::RequestShares { amount: 30_000 })
         .await;
     pass(&both).await;
     assert_says(
@@ -74,7 +75,7 @@ async fn paying_in_credits_only_the_payer_and_first_fills_its_deficit() {
     );
     swimmers.propose(swimmers.address, pay_in()).await;
     venture
-        .site
+        .club
         .decide(swimmers.address, &SWIMMERS, Choice::No)
         .await;
     pass(&[hikers]).await;
@@ -91,7 +92,7 @@ async fn paying_in_credits_only_the_payer_and_first_fills_its_deficit() {
 
 #[tokio::test]
 async fn a_refund_waits_for_income_that_was_recorded_before_leaving() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [_, swimmers] = founders(&venture);
     spend(&both, 50_000).await;
     swimmers.record(30_000, None).await;
@@ -108,18 +109,18 @@ async fn a_refund_waits_for_income_that_was_recorded_before_leaving() {
 
 #[tokio::test]
 async fn a_charge_that_the_holder_discards_after_closing_is_no_claim() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     swimmers.record(-300, None).await;
-    hikers.propose(&venture.address, Decision::Close {}).await;
+    hikers.propose(&venture.venture, Decision::Close {}).await;
     pass(&both).await;
-    hikers.discard(&venture.address).await;
+    hikers.discard(&venture.venture).await;
     assert_eq!(finish(&both).await, [100_000, 100_000]);
 }
 
 #[tokio::test]
 async fn a_share_that_is_confirmed_after_leaving_is_owed_back_once() {
-    let venture = Box::pin(Venture::proposed()).await;
+    let venture = proposed_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     pass(&both).await;
     swimmers.mark_share().await;
@@ -132,12 +133,12 @@ async fn a_share_that_is_confirmed_after_leaving_is_owed_back_once() {
 
 #[tokio::test]
 async fn a_leavers_unconfirmed_share_is_owed_back_until_it_takes_back_its_mark() {
-    let venture = Box::pin(Venture::proposed()).await;
+    let venture = proposed_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     pass(&both).await;
     let id = swimmers.mark_share().await;
     swimmers.leave().await;
-    venture.site.wait(30 * DAY).await;
+    venture.club.wait(30 * DAY).await;
     assert_eq!(hikers.owed(&id).await, [-20_000, 0]);
     swimmers
         .update(&id, json!({ "take_back": { "number": 0 } }))
@@ -147,11 +148,11 @@ async fn a_leavers_unconfirmed_share_is_owed_back_until_it_takes_back_its_mark()
 
 #[tokio::test]
 async fn a_short_share_counts_as_far_as_it_has_arrived_and_a_bounced_one_is_reversed() {
-    let venture = Box::pin(Venture::proposed()).await;
+    let venture = proposed_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     pass(&both).await;
     let id = swimmers.mark_share().await;
-    hikers.discard(&venture.address).await;
+    hikers.discard(&venture.venture).await;
     for (moved, balance) in [
         (15_000, 15_000),
         (5_000, 20_000),
@@ -159,12 +160,12 @@ async fn a_short_share_counts_as_far_as_it_has_arrived_and_a_bounced_one_is_reve
         (20_000, 20_000),
     ] {
         hikers.transfer(&id, moved).await;
-        hikers.record_debt(&venture.address, &id).await;
-        swimmers.confirm(&venture.address).await;
+        hikers.record_debt(&venture.venture, &id).await;
+        swimmers.confirm(&venture.venture).await;
         assert_eq!(
             venture
-                .site
-                .balance("Sol", &venture.address)
+                .club
+                .balance("Sol", &venture.venture)
                 .await
                 .cast_signed(),
             balance
@@ -177,11 +178,11 @@ async fn a_short_share_counts_as_far_as_it_has_arrived_and_a_bounced_one_is_reve
 
 #[tokio::test]
 async fn an_unpaid_share_is_set_off_and_the_rest_is_owed_directly() {
-    let venture = Box::pin(Venture::proposed()).await;
+    let venture = proposed_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     pass(&both).await;
     hikers.mark_share().await;
-    swimmers.confirm(&venture.address).await;
+    swimmers.confirm(&venture.venture).await;
     spend(&both, 30_000).await;
     let preview = swimmers.leave().await;
     assert_says(&preview, "“Swimmers” would owe $100 directly to “Hikers”");
@@ -194,7 +195,7 @@ async fn an_unpaid_share_is_set_off_and_the_rest_is_owed_directly() {
 
 #[tokio::test]
 async fn a_successor_pays_nothing_that_it_has_not_received() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
@@ -203,7 +204,7 @@ async fn a_successor_pays_nothing_that_it_has_not_received() {
     finish(&all).await;
     hikers.leave().await;
     paddlers.leave().await;
-    venture.site.wait(30 * DAY).await;
+    venture.club.wait(30 * DAY).await;
     assert!(paddlers.books(paddlers.address).await.to_pay.is_empty());
     assert_eq!(finish(&all).await, [100_000, 80_000, 100_000]);
     for club in all {
@@ -213,24 +214,24 @@ async fn a_successor_pays_nothing_that_it_has_not_received() {
 
 #[tokio::test]
 async fn closed_books_share_a_federations_refund_and_later_income() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
-    let visit = venture.site.visit("Pia").await;
+    let visit = venture.club.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "4500" }] });
     let issued = Box::pin(ventures::start(
         cx,
-        venture.site.host(),
+        venture.club.host(),
         club,
         input(terms),
         None,
     ))
     .await
     .unwrap();
-    let plan = hikers.accept(&venture.address, &issued.links[0].link).await;
-    hikers.agree(&venture.address, &plan.id).await.unwrap();
+    let plan = hikers.accept(&venture.venture, &issued.links[0].link).await;
+    hikers.agree(&venture.venture, &plan.id).await.unwrap();
     pass(&both).await;
     paddlers.agree(&third, &plan.id).await.unwrap();
     pass(&[paddlers]).await;
@@ -242,7 +243,7 @@ async fn closed_books_share_a_federations_refund_and_later_income() {
     finish(&in_league).await;
 
     assert_says(
-        &hikers.propose(&venture.address, Decision::Close {}).await,
+        &hikers.propose(&venture.venture, Decision::Close {}).await,
         "$370",
     );
     pass(&both).await;
@@ -256,22 +257,22 @@ async fn closed_books_share_a_federations_refund_and_later_income() {
 
 #[tokio::test]
 async fn members_are_notified_if_accounts_from_an_upgrade_lower_their_refund() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let [hikers, swimmers] = founders(&venture);
     swimmers.record(30_000, None).await;
-    hikers.confirm(&venture.address).await;
-    let visit = venture.site.visit("Sol").await;
+    hikers.confirm(&venture.venture).await;
+    let visit = venture.club.visit("Sol").await;
     let (cx, club) = visit.in_group(swimmers.address);
-    for heir in [None, Some(venture.address.clone())] {
+    for heir in [None, Some(venture.venture.clone())] {
         let mut model = Model::clone(cx.chain);
-        let joint = Arc::make_mut(model.groups.get_mut(&venture.address).unwrap());
+        let joint = Arc::make_mut(model.groups.get_mut(&venture.venture).unwrap());
         let mut accounts = Accounts::open(joint.joint_books().unwrap(), 90_000);
         accounts.heir.clone_from(&heir);
         joint.set_accounts(Some(accounts), Settlements::default());
         let chain = &Arc::new(model);
         let notices = books::updates(Context { chain, ..cx }, club).await.unwrap();
         assert_eq!(notices.len(), usize::from(heir.is_some()));
-        let leaving = input(json!({ "leave": { "group": venture.address } }));
+        let leaving = input(json!({ "leave": { "group": venture.venture } }));
         let preview = books::consequences(Context { chain, ..cx }, club, &leaving).concat();
         assert_eq!(
             preview.contains("but its refund is limited"),
@@ -289,18 +290,18 @@ async fn members_are_notified_if_accounts_from_an_upgrade_lower_their_refund() {
 #[tokio::test]
 async fn a_higher_invoice_is_shared_even_after_leaving_or_closing() {
     for (closes, balances) in [(false, [60_000, 82_333]), (true, [64_667, 82_333])] {
-        let venture = Box::pin(Venture::funded()).await;
+        let venture = funded_venture().await;
         let both @ [hikers, swimmers] = founders(&venture);
         spend(&both, 50_000).await;
         let id = hikers.books(hikers.address).await.to_pay.remove(0).id;
         hikers.transfer(&id, 53_000).await;
         if closes {
-            hikers.propose(&venture.address, Decision::Close {}).await;
+            hikers.propose(&venture.venture, Decision::Close {}).await;
             pass(&both).await;
         } else {
             swimmers.leave().await;
         }
-        let visit = venture.site.visit("Hana").await;
+        let visit = venture.club.visit("Hana").await;
         let (cx, club) = visit.in_group(hikers.address);
         let side = input(json!({ "id": id, "role": "payer" }));
         hikers
@@ -317,35 +318,35 @@ async fn a_higher_invoice_is_shared_even_after_leaving_or_closing() {
 
 #[tokio::test]
 async fn a_charge_that_lapses_at_closing_reaches_both_clubs_books() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, _] = founders(&venture);
     hikers.record(-300, None).await;
-    hikers.propose(&venture.address, Decision::Close {}).await;
+    hikers.propose(&venture.venture, Decision::Close {}).await;
     pass(&both).await;
-    venture.site.wait(30 * DAY).await;
+    venture.club.wait(30 * DAY).await;
     assert_eq!(finish(&both).await, [99_800, 99_900]);
     assert_eq!(hikers.expected_at_bank().await, 99_800);
 }
 
 #[tokio::test]
 async fn a_bill_after_closing_is_shared_unless_its_recorder_withdraws_it() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, _] = founders(&venture);
-    hikers.propose(&venture.address, Decision::Close {}).await;
+    hikers.propose(&venture.venture, Decision::Close {}).await;
     pass(&both).await;
     hikers.record(-90_000, None).await;
-    hikers.discard(&venture.address).await;
+    hikers.discard(&venture.venture).await;
     hikers.record(-9_000, None).await;
     assert_eq!(finish(&both).await, [94_000, 97_000]);
 
     // Nobody confirms this one.
     hikers.record(-300, None).await;
-    venture.site.wait(30 * DAY).await;
+    venture.club.wait(30 * DAY).await;
     assert_eq!(finish(&both).await, [93_800, 96_900]);
     assert_eq!(hikers.expected_at_bank().await, 93_800);
 
-    let visit = venture.site.visit("Sam").await;
-    let (cx, joint) = visit.in_group(&venture.address);
+    let visit = venture.club.visit("Sam").await;
+    let (cx, joint) = visit.in_group(&venture.venture);
     let bill = input(json!({ "amount": 500, "description": "Ice" }));
     let refusal = books::record_charge(cx, joint, bill, "key")
         .await
@@ -356,7 +357,7 @@ async fn a_bill_after_closing_is_shared_unless_its_recorder_withdraws_it() {
 
 #[tokio::test]
 async fn a_successor_that_leaves_passes_on_the_part_that_it_has_received() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
@@ -369,7 +370,7 @@ async fn a_successor_that_leaves_passes_on_the_part_that_it_has_received() {
     paddlers.transfer(&id, 10_000).await;
     assert!(paddlers.work(&third).await);
     paddlers.leave().await;
-    venture.site.wait(30 * DAY).await;
+    venture.club.wait(30 * DAY).await;
     // Of the missing $400, $240 is now owed to the Paddlers directly.
     assert_eq!(hikers.owed(&id).await, [16_000, 16_000]);
     assert_eq!(finish(&all).await, [100_000, 80_000, 100_000]);
@@ -380,14 +381,14 @@ async fn a_successor_that_leaves_passes_on_the_part_that_it_has_received() {
 
 #[tokio::test]
 async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, _] = founders(&venture);
     spend(&both, 45_000).await;
-    hikers.propose(&venture.address, Decision::Close {}).await;
+    hikers.propose(&venture.venture, Decision::Close {}).await;
     pass(&both).await;
     assert_eq!(finish(&both).await, [70_000, 85_000]);
     let closing_time = async || {
-        let mut periods = hikers.books(&venture.address).await.joint.unwrap().periods;
+        let mut periods = hikers.books(&venture.venture).await.joint.unwrap().periods;
         periods.pop().unwrap().ended_at
     };
     let closed_at = closing_time().await;
@@ -409,7 +410,7 @@ async fn bills_after_closing_together_take_at_most_a_partners_refunds() {
 
 #[tokio::test]
 async fn a_bounced_share_that_was_not_reversed_in_time_is_deducted_from_the_refund() {
-    let venture = Box::pin(Venture::proposed()).await;
+    let venture = proposed_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     pass(&both).await;
     let id = swimmers.mark_share().await;

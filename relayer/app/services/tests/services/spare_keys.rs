@@ -6,8 +6,8 @@ use folkmoot_services::addresses::Addresses;
 use folkmoot_services::hosting::{has_spare_key, record_visit};
 use folkmoot_services::register::Registers;
 use folkmoot_services::restrictions::Restrictions;
-
-use crate::default_site::{DefaultSite, HIKERS};
+use harness::club::HIKERS;
+use harness::site::DefaultSite;
 
 #[tokio::test]
 async fn after_a_move_has_ended_an_older_passkey_counts_only_once_it_has_signed_in() {

@@ -6,9 +6,9 @@ mod opening;
 use folkmoot_services::Error;
 use folkmoot_services::books::{self, Order};
 use folkmoot_services::secret::random_token;
+use harness::setup::Setup;
+use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
-
-use crate::default_site::{DefaultSite, Setup, input};
 
 const TREASURER: &str = "Evelyn Oakes";
 const CHAIR: &str = "Bo Marsh";
@@ -20,7 +20,7 @@ struct Books {
 
 impl Books {
     async fn new() -> Self {
-        static SETUP: Setup<1> = Setup::new();
+        static SETUP: Setup = Setup::new();
         let build = async || {
             let site = DefaultSite::empty().await;
             let people = [TREASURER, "Ada Quill", CHAIR, "Cy Núñez"];

@@ -4,10 +4,8 @@ use folkmoot_rules::Choice;
 use folkmoot_services::books;
 use folkmoot_words::TimeZone;
 use harness::club::{HIKERS, NewClub};
+use harness::site::{DefaultSite, Visit, input};
 use serde_json::{Value, json};
-
-use crate::default_site::{DefaultSite, input};
-use crate::site::Visit;
 
 const NEW_YORK: &str = "America/New_York";
 const MADRID: &str = "Europe/Madrid";

@@ -12,10 +12,12 @@ use folkmoot_services::books::{
 };
 use folkmoot_services::preflight::Mode;
 use folkmoot_services::secret::random_token;
+use harness::club::{HIKERS, SWIMMERS};
+use harness::site::{DefaultSite, input};
+use harness::venture::Venture;
 use serde_json::json;
 
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, input};
-use crate::ventures::Venture;
+use crate::ventures::{funded_venture, proposed_venture};
 
 /// One club's side of an obligation. The first member acts as its treasurer.
 #[derive(Clone, Copy)]
@@ -169,11 +171,12 @@ impl<'a> Party<'a> {
 #[tokio::test]
 async fn a_short_share_stays_owed_and_a_double_one_is_owed_back() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Box::pin(Venture::proposed()).await;
+        venture: address,
+        ..
+    } = proposed_venture().await;
     site.decide(&hikers, &HIKERS, Choice::Yes).await;
     site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
     let id = site.books("Sam", &swimmers).await.debts.remove(0).id;
@@ -204,11 +207,12 @@ async fn a_short_share_stays_owed_and_a_double_one_is_owed_back() {
 #[tokio::test]
 async fn a_higher_invoice_takes_one_joint_vote_and_tickets_go_to_the_venture() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Box::pin(Venture::funded()).await;
+        venture: address,
+        ..
+    } = funded_venture().await;
     site.request_payment("Sam", &address, 50_000).await;
     site.decide(&hikers, &HIKERS, Choice::Yes).await;
     site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
@@ -240,11 +244,12 @@ async fn a_higher_invoice_takes_one_joint_vote_and_tickets_go_to_the_venture() {
 #[tokio::test]
 async fn each_part_of_a_handover_is_accepted_once() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Box::pin(Venture::funded()).await;
+        venture: address,
+        ..
+    } = funded_venture().await;
     let visit = site.visit("Hana").await;
     let (cx, club) = visit.in_group(&hikers);
     let leave = books::decision(cx, club, books::Decision::Leave { venture: address })
@@ -352,11 +357,12 @@ async fn a_member_is_notified_of_the_amount_that_she_is_still_owed() {
 #[tokio::test]
 async fn a_recorder_reads_why_her_entry_was_discarded() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Box::pin(Venture::funded()).await;
+        venture: address,
+        ..
+    } = funded_venture().await;
     for (name, checker, club, ledger) in [
         ("Sam", "Hana", &swimmers, &address),
         ("Hana", "Hugo", &hikers, &hikers),
@@ -402,11 +408,11 @@ async fn a_settled_difference_is_not_announced_as_a_bank_charge() {
 #[tokio::test]
 async fn a_partners_ordinary_payment_is_income_in_the_ventures_report() {
     let Venture {
-        site,
+        club: site,
         hikers,
-        address,
+        venture: address,
         ..
-    } = Box::pin(Venture::funded()).await;
+    } = funded_venture().await;
     let visit = site.visit("Hedy").await;
     let (cx, club) = visit.in_group(&hikers);
     let request =

@@ -15,9 +15,10 @@ use folkmoot_services::seal::{Field, public_texts, seal};
 use folkmoot_services::texts;
 use folkmoot_words::Language;
 use harness::builders::{charter, member, spend};
+use harness::site::Visit;
 use harness::world::{DAY, World};
 
-use crate::site::{Site, Visit};
+use crate::site::Site;
 
 struct Club {
     world: World,

@@ -5,111 +5,89 @@ use folkmoot_rules::{Choice, SeatId};
 use folkmoot_services::books::{self, DebtStep};
 use folkmoot_services::{Error, meetings, ventures};
 use harness::builders::DAY;
+use harness::club::{HIKERS, SWIMMERS};
+use harness::setup::Setup;
+use harness::site::{DefaultSite, input};
+use harness::venture::Venture;
 use serde_json::json;
 
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, Setup, input};
+static PROPOSED: Setup = Setup::new();
+static FUNDED: Setup = Setup::new();
 
-/// The Hikers put in $400 and hold the account, and the Swimmers put in $200. Hana and Sam represent them.
-pub struct Venture {
-    pub site: DefaultSite,
-    pub hikers: String,
-    pub swimmers: String,
-    pub address: String,
+/// Each club has $1,000, and an open proposal to join. The Hikers put in $400 and hold the account, and the Swimmers put
+/// in $200. Hana and Sam represent them.
+pub async fn proposed_venture() -> Venture {
+    let (site, groups) = PROPOSED.copy(build_proposed).await;
+    Venture::of(site, groups)
 }
 
-impl Venture {
-    async fn copy_of(setup: &Setup<3>, build: impl AsyncFnOnce() -> Self) -> Self {
-        let build_parts = async || {
-            let built = Box::pin(build()).await;
-            (built.site, [built.hikers, built.swimmers, built.address])
-        };
-        let (site, [hikers, swimmers, address]) = setup.copy(build_parts).await;
-        Self {
-            site,
-            hikers,
-            swimmers,
-            address,
-        }
+/// Like [`proposed_venture`], but both clubs have joined, and both shares are confirmed.
+pub async fn funded_venture() -> Venture {
+    let (site, groups) = FUNDED.copy(build_funded).await;
+    Venture::of(site, groups)
+}
+
+async fn build_proposed() -> (DefaultSite, [String; 3]) {
+    let (site, hikers) = DefaultSite::with_club().await;
+    let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
+    site.fund(&hikers, &HIKERS).await;
+    site.fund(&swimmers, &SWIMMERS).await;
+
+    let hana = site.visit("Hana").await;
+    let (cx, club) = hana.in_group(&hikers);
+    let partners = json!([{ "name": "Swimmers", "share": "20000" }]);
+    let terms = json!({ "name": "Summer Committee", "share": "40000", "partners": partners });
+    let issued = ventures::start(cx, site.host(), club, input(terms), None)
+        .await
+        .unwrap();
+    let (_, secret) = issued.links[0].link.rsplit_once('/').unwrap();
+    let sam = site.visit("Sam").await;
+    let (cx, club) = sam.in_group(&swimmers);
+    let plan = ventures::accept(cx, site.host(), club, secret)
+        .await
+        .unwrap();
+
+    for (name, address) in [("Sam", &swimmers), ("Hana", &hikers)] {
+        let visit = site.visit(name).await;
+        let (cx, club) = visit.in_group(address);
+        let proposal = ventures::proposal(cx, site.host(), club, &plan.id, Some(SeatId(1)));
+        let proposal = proposal.await.unwrap();
+        site.sign(name, address, ExecuteMsg::Propose { proposal })
+            .await;
     }
+    (site, [hikers, swimmers, plan.venture.unwrap()])
+}
 
-    /// Each club has $1,000, and an open proposal to join.
-    pub async fn proposed() -> Self {
-        static SETUP: Setup<3> = Setup::new();
-        Box::pin(Self::copy_of(&SETUP, Self::build_proposed)).await
-    }
-
-    async fn build_proposed() -> Self {
-        let (site, hikers) = DefaultSite::with_club().await;
-        let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
-        site.fund(&hikers, &HIKERS).await;
-        site.fund(&swimmers, &SWIMMERS).await;
-
-        let hana = site.visit("Hana").await;
-        let (cx, club) = hana.in_group(&hikers);
-        let partners = json!([{ "name": "Swimmers", "share": "20000" }]);
-        let terms = json!({ "name": "Summer Committee", "share": "40000", "partners": partners });
-        let issued = ventures::start(cx, site.host(), club, input(terms), None)
+async fn build_funded() -> (DefaultSite, [String; 3]) {
+    let (site, groups) = PROPOSED.copy(build_proposed).await;
+    let [hikers, swimmers, venture] = &groups;
+    site.decide(hikers, &HIKERS, Choice::Yes).await;
+    site.decide(swimmers, &SWIMMERS, Choice::Yes).await;
+    for (payer, confirmer) in [("Sam", "Hana"), ("Hana", "Sam")] {
+        let debts = site.books(payer, venture).await.debts;
+        let share = debts
+            .iter()
+            .find(|debt| matches!(debt.step, Some(DebtStep::Pay)));
+        let visit = site.visit(payer).await;
+        let (cx, group) = visit.in_group(venture);
+        let order = books::record_debt(cx, group, &share.unwrap().id)
             .await
             .unwrap();
-        let (_, secret) = issued.links[0].link.rsplit_once('/').unwrap();
-        let sam = site.visit("Sam").await;
-        let (cx, club) = sam.in_group(&swimmers);
-        let plan = ventures::accept(cx, site.host(), club, secret)
-            .await
-            .unwrap();
-
-        for (name, address) in [("Sam", &swimmers), ("Hana", &hikers)] {
-            let visit = site.visit(name).await;
-            let (cx, club) = visit.in_group(address);
-            let proposal = ventures::proposal(cx, site.host(), club, &plan.id, Some(SeatId(1)));
-            let proposal = proposal.await.unwrap();
-            site.sign(name, address, ExecuteMsg::Propose { proposal })
-                .await;
-        }
-        Self {
-            site,
-            hikers,
-            swimmers,
-            address: plan.venture.unwrap(),
-        }
+        site.sign(payer, &order.group, order.message).await;
+        site.confirm(confirmer, venture).await;
     }
-
-    /// Both clubs have joined, and both shares are confirmed.
-    pub async fn funded() -> Self {
-        static SETUP: Setup<3> = Setup::new();
-        Box::pin(Self::copy_of(&SETUP, Self::build_funded)).await
-    }
-
-    async fn build_funded() -> Self {
-        let venture = Box::pin(Self::proposed()).await;
-        let site = &venture.site;
-        site.decide(&venture.hikers, &HIKERS, Choice::Yes).await;
-        site.decide(&venture.swimmers, &SWIMMERS, Choice::Yes).await;
-        for (payer, confirmer) in [("Sam", "Hana"), ("Hana", "Sam")] {
-            let debts = site.books(payer, &venture.address).await.debts;
-            let share = debts
-                .iter()
-                .find(|debt| matches!(debt.step, Some(DebtStep::Pay)));
-            let visit = site.visit(payer).await;
-            let (cx, group) = visit.in_group(&venture.address);
-            let order = books::record_debt(cx, group, &share.unwrap().id)
-                .await
-                .unwrap();
-            site.sign(payer, &order.group, order.message).await;
-            site.confirm(confirmer, &venture.address).await;
-        }
-        venture
-    }
+    (site, groups)
 }
 
 #[tokio::test]
 async fn a_joint_payment_needs_both_clubs_and_falls_to_the_account_holder() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Venture::funded().await;
+        venture: address,
+        ..
+    } = funded_venture().await;
     assert_eq!(site.balance("Hedy", &hikers).await, 60_000);
     assert_eq!(site.balance("Sol", &swimmers).await, 80_000);
 
@@ -129,11 +107,12 @@ async fn a_joint_payment_needs_both_clubs_and_falls_to_the_account_holder() {
 #[tokio::test]
 async fn a_joint_vote_opens_on_the_site_while_a_partner_meets_in_the_room() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Venture::funded().await;
+        venture: address,
+        ..
+    } = funded_venture().await;
     let hana = site.visit("Hana").await;
     let (cx, club) = hana.in_group(&hikers);
     let meeting = json!({ "title": "Assembly", "at": cx.now() + 60, "in_room": true });
@@ -148,7 +127,9 @@ async fn a_joint_vote_opens_on_the_site_while_a_partner_meets_in_the_room() {
 
 #[tokio::test]
 async fn a_share_returns_if_the_partner_never_decides() {
-    let Venture { site, hikers, .. } = Venture::proposed().await;
+    let Venture {
+        club: site, hikers, ..
+    } = proposed_venture().await;
     site.decide(&hikers, &HIKERS, Choice::Yes).await;
     assert_eq!(site.balance("Hana", &hikers).await, 60_000);
     assert!(site.tasks("Hana", &hikers).await.is_empty());

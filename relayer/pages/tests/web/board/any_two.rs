@@ -1,6 +1,9 @@
 //! A board whose bills any two directors approve, and a proposer who votes with the same signature.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::setup::Setup;
+use harness::venture::books::{PAY, follow};
+use harness::venture::{Venture, at};
 use harness::world::World;
 use serde_json::json;
 
@@ -8,12 +11,10 @@ use super::{
     BOARD_DECIDES, LIST, LUIS, MAYA, MEMBERS_DECIDE, PRIYA, Shop, TOM, WES, press, recipients,
     rules, send_filled_in,
 };
+use crate::complete_group::found_complete;
 use crate::first_officers::site;
-use crate::joint_steps::{PAY, follow};
 use crate::remote_steps::save_page;
 use crate::rules_editor::{Answers, edit, open_part, review, try_edit};
-use crate::setup::Setup;
-use crate::venture::{Venture, at};
 use crate::{Browser, DAY};
 
 const TICKED: &str = "name=\"also-vote\" checked";
@@ -44,7 +45,7 @@ impl Shop {
             let rule = json!({ "name": "board", "office": "board", "each": dollars("20000"), "total": total, "period": 3 * DAY });
             let rules = json!([{ "any_two": rule }]).to_string();
             let site = site().await;
-            let (group, mut members) = site.found_complete(&[("rules", &rules)], &list).await;
+            let (group, mut members) = found_complete(&site, &[("rules", &rules)], &list).await;
             site.fund(&group, &mut members[TOM..]).await;
             Self {
                 site,
@@ -99,7 +100,7 @@ async fn a_directors_bill_takes_two_signatures_from_request_to_paid() {
     shop.votes(LUIS..TOM, "yes").await;
     assert_eq!(shop.status(&bill).await, "executed");
     let tom = follow(&mut shop.members[TOM], PAY).await;
-    let mark = crate::books::form(tom, "mark-paid");
+    let mark = harness::browser::form(tom, "mark-paid");
     let transfer = [("bank-reference", "Transfer 1")];
     tom.send(&mark, &transfer).await.shows(200, "");
     assert!(!tom.path.starts_with("/sign/"));
@@ -270,7 +271,7 @@ async fn an_existing_board_gets_the_rule_which_then_follows_its_places() {
 async fn a_group_on_the_previous_contract_is_offered_none_of_this() {
     let world = World::with_group_version(&["founder", "carrier"], "0.4.3").await;
     let site = Venture::in_world(world, vec![ANYBODY.to_owned()]).await;
-    let (group, mut members) = site.found_complete(&[("rules", &rules())], LIST).await;
+    let (group, mut members) = found_complete(&site, &[("rules", &rules())], LIST).await;
     site.fund(&group, &mut members[TOM..]).await;
     let mut shop = Shop {
         site,

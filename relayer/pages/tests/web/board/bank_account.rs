@@ -1,8 +1,9 @@
 //! A board can't redirect the group's income against a member's objection.
 
+use harness::browser::form;
+
 use super::*;
 use crate::bank_accounts::set_account;
-use crate::books::form;
 
 #[tokio::test]
 async fn only_the_members_decide_on_a_disputed_bank_account() {

@@ -1,15 +1,15 @@
 //! Whether a proposal goes to the board or to the members, and under which rule.
 
 use folkmoot_rules::Rule;
+use harness::venture::at;
+use harness::venture::books::PAY;
 use serde_json::json;
 
 use super::{
     BOARD_DECIDES, LUIS, MEMBERS_DECIDE, PRIYA, Shop, TOM, WES, press, recipients, send_filled_in,
 };
 use crate::DAY;
-use crate::joint_steps::PAY;
 use crate::remote_steps::save_page;
-use crate::venture::at;
 
 #[tokio::test]
 async fn the_board_pays_within_its_limits_and_members_see_what_is_left() {

@@ -16,12 +16,13 @@ mod terms;
 use folkmoot_api::charter::Round;
 use folkmoot_api::special_rules::{SpecialRule, Topic};
 use folkmoot_rules::{Rule, Seconds};
+use harness::setup::{Part, Parts, Setup, array};
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
+use super::complete_group::found_complete;
 use crate::every_proposal::form::fill_in;
 use crate::first_officers::{role, site};
-use crate::setup::{Part, Parts, Setup, array};
-use crate::venture::{Venture, at};
 use crate::{Browser, between};
 
 /// The chain starts on 1 January 2026.
@@ -91,7 +92,7 @@ impl Shop {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let site = site().await;
-            let (group, mut members) = site.found_complete(&[("rules", &rules())], LIST).await;
+            let (group, mut members) = found_complete(&site, &[("rules", &rules())], LIST).await;
             site.fund(&group, &mut members[TOM..]).await;
             Self {
                 site,

@@ -1,7 +1,8 @@
 //! Recalling a director, filling the vacancy, and appointing an officer.
 
+use harness::venture::at;
+
 use super::{BOARD_DECIDES, LUIS, MAYA, MEMBERS_DECIDE, PRIYA, Shop, TOM, WES};
-use crate::venture::at;
 
 #[tokio::test]
 async fn a_recall_stops_open_decisions_and_the_board_fills_the_vacancy_with_somebody_else() {

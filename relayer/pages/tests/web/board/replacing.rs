@@ -1,14 +1,15 @@
 //! Members replace their board through the forms, also where release 0.1.2 had left them unable to.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::site::start_relay;
+use harness::venture::{Venture, at};
 use harness::world::World;
 
 use super::{KIM, LUIS, MAYA, PRIYA, Shop, WES, rules, send_filled_in};
 use crate::DAY;
+use crate::complete_group::found_complete;
 use crate::first_officers::site;
 use crate::remote_steps::save_page;
-use crate::two_sites::start_relay;
-use crate::venture::{Venture, at};
 
 const ELECTION: &str = "propose/election?role=board";
 /// Four of these seven are a majority, but not the 66% with which a worker co-op decides on membership.
@@ -25,7 +26,7 @@ impl Shop {
     async fn with_overdue_board(site: Venture) -> Self {
         let rules = rules();
         let answers = [("preset", "worker-cooperative"), ("rules", rules.as_str())];
-        let (group, members) = site.found_complete(&answers, SEVEN).await;
+        let (group, members) = found_complete(&site, &answers, SEVEN).await;
         site.wait(40 * DAY).await;
         Self {
             site,
@@ -42,9 +43,9 @@ impl Shop {
 
     async fn upgraded(mut self) -> Self {
         let mut club = self.site.club;
-        club.relay.stop().await.unwrap();
-        club.world = club.world.upgraded().await;
-        club.relay = start_relay(&club.world, &club.config, "").await;
+        club.site.relay.stop().await.unwrap();
+        club.site.world = club.site.world.upgraded().await;
+        club.site.relay = start_relay(&club.site.world, &club.site.config, "").await;
         self.site.club = club;
         self.site.wait(1).await;
         self

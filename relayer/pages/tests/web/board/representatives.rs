@@ -3,12 +3,12 @@
 use folkmoot_api::charter::Round;
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{ProposalId, Rule, Seconds};
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
 use super::press;
 use crate::books_api::submit;
 use crate::two_sites::TwoSites;
-use crate::venture::{Venture, at};
 use crate::{Browser, DAY};
 
 fn prepare_path(site: &Venture) -> String {

@@ -9,6 +9,7 @@ use serde_json::json;
 
 use super::{LIST, LUIS, MEMBERS_DECIDE, PRIYA, Shop, TOM, send_filled_in};
 use crate::books_api::submit;
+use crate::complete_group::found_complete;
 use crate::first_officers::site;
 use crate::remote_steps::save_page;
 
@@ -21,7 +22,7 @@ async fn shop() -> Shop {
     let rule = SpecialRule::for_office("treasurer", "treasurer", payments, round);
     let rules = json!([{ "special_rule": rule }]).to_string();
     let site = site().await;
-    let (group, mut members) = site.found_complete(&[("rules", &rules)], LIST).await;
+    let (group, mut members) = found_complete(&site, &[("rules", &rules)], LIST).await;
     site.fund(&group, &mut members[TOM..]).await;
     Shop {
         site,

@@ -1,11 +1,12 @@
 //! Long and staggered terms, staying on, and the reminders to elect.
 
 use folkmoot_rules::Seconds;
+use harness::venture::at;
 
 use super::{LIST, LUIS, MAYA, PRIYA, Shop, WES, recipients, send_filled_in};
+use crate::complete_group::found_complete;
 use crate::first_officers::{role, site};
 use crate::meetings::call;
-use crate::venture::at;
 use crate::{Browser, DAY};
 
 async fn add_role<'s>(shop: &'s mut Shop, answers: &[(&str, &str)]) -> &'s mut Browser {
@@ -111,7 +112,7 @@ async fn a_plain_group_adds_a_treasurer_who_keeps_the_books_after_her_term() {
 async fn minutes_suggest_the_chair_who_was_in_office_when_the_meeting_began() {
     let site = site().await;
     let list = LIST.replace("Board;2026-05-31", "Chair;2026-02-15");
-    let (group, members) = site.found_complete(&[], &list).await;
+    let (group, members) = found_complete(&site, &[], &list).await;
     let mut shop = Shop {
         site,
         group,

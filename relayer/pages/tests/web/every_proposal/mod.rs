@@ -9,9 +9,10 @@ mod scene;
 mod votes;
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 
 use self::scene::Scene;
-use crate::venture::{Venture, at};
+use super::committees::committee_of;
 
 const HIKERS: &[&str] = &["Hana", "Hugo", "Hedy"];
 const SWIMMERS: &[&str] = &["Sam", "Sue", "Sol"];
@@ -91,7 +92,7 @@ async fn in_a_federation() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
     let (league, rowers, mut members) = Box::pin(site.federate(&mut hikers, &mut swimmers)).await;
     site.record_tickets(&mut members[0], &league, "100").await;
-    let task = crate::joint_steps::CONFIRM;
+    let task = harness::venture::books::CONFIRM;
     site.complete(&mut hikers[0], task, "confirm-entry").await;
     let [venture, hikers, swimmers] =
         [&site.venture, &site.hikers, &site.swimmers].map(String::clone);
@@ -166,7 +167,7 @@ async fn in_a_committee() {
     site.submit(&mut members[0], &club, "committee", &fields)
         .await;
     site.decide(&club, &mut members, "yes").await;
-    let committee = site.committee_of(&club, &members[0]).await;
+    let committee = committee_of(&site, &club, &members[0]).await;
     let groups = [(club.as_str(), HIKERS), (committee.as_str(), HIKERS)];
     let scene = Scene::new(site, &committee, "Hana", &groups).await;
     Box::pin(scene.check(&["propose/spend", "propose/end-committee"])).await;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use folkmoot_rules::Status;
+use harness::venture::{Planned, Venture, at};
 use serde_json::{Value, json};
 
 use super::cases::{CASES, Case, Effect, Extra, LAST_CASES, PAYMENT};
@@ -11,7 +12,6 @@ use super::crawl::{Findings, kind_of, links};
 use super::form::{action, fill_in};
 use super::votes::Voters;
 use crate::plain_words::visible_text;
-use crate::venture::{Planned, Venture, at};
 use crate::{Browser, DAY, between, ethereum};
 
 const DIVERS: [&str; 3] = ["Di", "Dan", "Dot"];

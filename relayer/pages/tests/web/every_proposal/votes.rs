@@ -6,10 +6,10 @@ use std::time::Duration;
 use folkmoot_group::msg::{Origin, ProposalView};
 use folkmoot_rules::Status;
 use harness::keys::{key_of, sign_text};
+use harness::venture::Venture;
 use serde_json::{Value, json};
 
 use crate::DAY;
-use crate::venture::Venture;
 
 /// Enough for a notice period, votes on three levels, a review and a delay.
 const MAX_STEPS: u32 = 24;

@@ -1,12 +1,12 @@
 //! Co-ops that are late with their dues, or leave without paying them.
 
+use harness::venture::at;
 use serde_json::json;
 
 use super::groups::admit_swimmers;
 use super::valley::{BANK, MILL, Valley};
 use crate::DAY;
 use crate::two_sites::TwoSites;
-use crate::venture::at;
 
 #[tokio::test]
 async fn a_coop_whose_vote_is_suspended_stays_a_member_and_owes_its_dues() {

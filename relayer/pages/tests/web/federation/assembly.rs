@@ -1,14 +1,14 @@
 //! The Valley Federation's meeting. The Bakery and the Mill vote through delegates, and the Hikers in their own group.
 
 use folkmoot_services::rules::Edit;
+use harness::browser::form;
+use harness::venture::Venture;
 use serde_json::{Value, json};
 
 use super::groups::offer_to_hikers;
 use super::valley::{Valley, sign_prepared};
-use crate::books::form;
 use crate::first_officers::holders;
 use crate::meetings::time;
-use crate::venture::Venture;
 use crate::{Browser, DAY, between};
 
 pub(super) const TESS: u32 = 2;

@@ -1,10 +1,10 @@
 //! Existing groups that become a federation by a decision.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 use serde_json::json;
 
 use super::valley::assert_refused;
-use crate::venture::{Venture, at};
 use crate::{Browser, DAY};
 
 #[tokio::test]

@@ -1,13 +1,13 @@
 //! The wizard's questions about a federation's co-ops: which rows vote, and with how many votes.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 use serde_json::json;
 
 use super::groups::has_passed;
 use super::valley::{assert_refused, row_question, sign_prepared};
 use crate::new_group::press;
 use crate::remote_steps::save_page;
-use crate::venture::{Venture, at};
 use crate::{Browser, between};
 
 /// Returns the founder's browser on the review of a list.

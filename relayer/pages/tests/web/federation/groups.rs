@@ -2,13 +2,13 @@
 
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{ProposalId, Status};
+use harness::venture::{Planned, Venture, at};
+use harness::wait::wait_for;
 use serde_json::json;
 
 use super::valley::{BAKERY, BANK, HIKERS, Valley, assert_refused, sign_prepared};
-use crate::outbox::eventually;
 use crate::remote_steps::{assert_pages_work, save_page};
 use crate::two_sites::TwoSites;
-use crate::venture::{Planned, Venture, at};
 use crate::{Browser, between};
 
 const FAIR: [(&str, &str); 1] = [("title", "Hold a fair")];
@@ -258,7 +258,7 @@ impl TwoSites {
         for site in [&self.town, &self.country] {
             let has_link = async || !site.links().statuses().is_empty();
             site.club
-                .while_polling(eventually("the proxy", has_link))
+                .while_polling(wait_for("the proxy", has_link))
                 .await;
         }
         self.settles().await;

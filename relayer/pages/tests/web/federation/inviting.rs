@@ -1,12 +1,12 @@
 //! What a federation's founder and its invitees are told.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::club::link_in;
+use harness::venture::{Venture, at};
 
 use super::valley::row_question;
 use crate::between;
-use crate::joining::link_in;
 use crate::remote_steps::save_page;
-use crate::venture::{Venture, at};
 
 const PEOPLE: &str = "Name;Email;Office
 Fern;fern@example.org;Chair

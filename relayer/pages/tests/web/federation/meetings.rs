@@ -1,12 +1,12 @@
 //! The federation's rules for meetings, for a co-op on another site.
 
+use harness::venture::at;
 use serde_json::{Value, json};
 
 use super::groups::admit_swimmers;
 use super::valley::{Valley, assert_refused};
 use crate::rules_editor::{edit, press};
 use crate::two_sites::TwoSites;
-use crate::venture::at;
 use crate::{Browser, DAY};
 
 /// Founds a federation whose chair calls meetings with ten days' notice, and in which three co-ops can demand one.

@@ -1,9 +1,10 @@
 //! A federation that oversees a team, while one of its co-ops votes in its own group.
 
+use harness::venture::at;
+
 use super::valley::Valley;
 use crate::between;
 use crate::remote_steps::save_page;
-use crate::venture::at;
 
 #[tokio::test]
 async fn everybody_who_votes_on_a_veto_reads_the_decision() {

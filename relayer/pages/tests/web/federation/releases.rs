@@ -1,12 +1,12 @@
 //! A federation's special rules, and co-ops whose sites may be too old to read them.
 
+use harness::venture::Planned;
 use serde_json::json;
 
 use super::meetings::with_calling_rule;
 use super::valley::{assert_refused, sign_prepared};
 use crate::rules_editor::change_links;
 use crate::two_sites::TwoSites;
-use crate::venture::Planned;
 
 #[tokio::test]
 async fn a_coop_takes_over_its_vote_only_once_its_site_has_reported_a_newer_release() {

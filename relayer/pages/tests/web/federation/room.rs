@@ -3,6 +3,7 @@
 use folkmoot_api::charter::Role;
 use folkmoot_presets::officers::office;
 use folkmoot_services::rules::Edit;
+use harness::venture::at;
 use serde_json::{Value, json};
 
 use super::assembly::{Assembly, CORA, HIKERS, NEWCOMER, TESS};
@@ -13,7 +14,6 @@ use crate::books_api::try_submit;
 use crate::remote_steps::save_page;
 use crate::room::{enter, key};
 use crate::two_sites::TwoSites;
-use crate::venture::at;
 
 fn board() -> Edit {
     Edit::Role {

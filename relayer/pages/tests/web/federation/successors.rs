@@ -1,11 +1,11 @@
 //! A co-op changes its delegate, leaves or folds.
 
+use harness::venture::Venture;
 use serde_json::json;
 
 use super::groups::{has_passed, offer_to_hikers};
 use super::valley::{BAKERY, HIKERS, MILL, Valley, assert_refused};
 use crate::remote_steps::save_page;
-use crate::venture::Venture;
 use crate::{Browser, DAY, between};
 
 const SUCCESSORS_PAGE: &str = "/recover?as=delegate";

@@ -3,13 +3,13 @@
 
 use folkmoot_services::secret::id_of;
 use harness::club::NewClub;
+use harness::setup::{Part, Parts, Setup, array};
+use harness::venture::{Venture, at};
 use serde_json::{Value, json};
 
 use crate::Browser;
 use crate::bank_accounts::set_account;
 use crate::books_api::submit;
-use crate::setup::{Part, Parts, Setup, array};
-use crate::venture::{Venture, at};
 
 pub(super) const BAKERY: u32 = 4;
 pub(super) const MILL: u32 = 5;

@@ -2,13 +2,13 @@
 
 use folkmoot_api::charter::Round;
 use folkmoot_rules::{Fallback, Resolving, Rule, Seconds};
+use harness::venture::{Venture, at};
 use serde_json::json;
 
 use super::groups::{has_passed, offer_to_hikers};
 use super::valley::{Valley, assert_refused, sign_prepared};
 use crate::joint_picture::card;
 use crate::remote_steps::save_page;
-use crate::venture::{Venture, at};
 use crate::{Browser, DAY, between};
 
 /// The Hikers pass their newest proposal. It changes their rules, so it has a notice period and can't finish early.

@@ -1,9 +1,9 @@
 //! The usual club, with dues, two members without an office, and listed members who have yet to sign in.
 
 use harness::club::{NewClub, email_of, link_in, mail_invitations};
+use harness::venture::{Venture, at};
+use harness::wait::wait_for;
 
-use super::super::outbox::eventually;
-use super::super::venture::{Venture, at};
 use super::super::{Browser, between};
 
 /// Ria is treasurer and secretary, and Roy the chair. The first four have joined, in the order of their seats.
@@ -30,7 +30,7 @@ impl Rowers {
         // A member is subscribed only if the site has recorded that the link was mailed.
         let batch = format!("/api/v1{}", at(&group, "invitations/1"));
         let is_recorded = async || founder.api_get(&batch).await.1["counts"]["sending"] == 0;
-        eventually("the mailing to end", is_recorded).await;
+        wait_for("the mailing to end", is_recorded).await;
         let mut invited = Vec::new();
         for name in &PEOPLE[1..] {
             let is_hers = |mail: &&String| between(mail, "To: ", "\n").contains(&email_of(name));

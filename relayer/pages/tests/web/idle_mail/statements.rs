@@ -6,11 +6,11 @@ use std::sync::Mutex;
 
 use folkmoot_database::internal::{STATEMENT_LOG, log_statements};
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 use tracing::field::Field;
 use tracing::span::{Attributes, Id, Record};
 use tracing::{Event, Metadata, Subscriber};
 
-use super::super::venture::{Venture, at};
 use super::execute;
 use super::rowers::Rowers;
 

@@ -1,10 +1,10 @@
 //! Counts the subscribers and the lists that a round of mail checks after each everyday event.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::browser::form;
+use harness::venture::{Venture, at};
 use serde_json::json;
 
-use super::super::books::form;
-use super::super::venture::{Venture, at};
 use super::rowers::Rowers;
 
 const TREASURER: usize = 0;

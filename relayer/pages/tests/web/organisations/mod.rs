@@ -3,8 +3,9 @@
 mod setup;
 
 pub(crate) use self::setup::Organisation;
+use harness::venture::at;
+
 use crate::rules_editor::Answers;
-use crate::venture::at;
 
 const STATEMENT: &str = "propose/statement";
 const ORDINARY: &str = "procedure:ordinary";

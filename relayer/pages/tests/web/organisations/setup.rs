@@ -1,9 +1,9 @@
 //! Founds an organisation with the wizard and its rules editor, and holds its votes.
 
 use folkmoot_services::founding::links::ANYBODY;
+use harness::venture::{Venture, at};
 
-use crate::rules_editor::{Answers, edit, press, save_bylaws};
-use crate::venture::{Venture, at};
+use crate::rules_editor::{Answers, edit, press, propose_edits, save_bylaws};
 use crate::{Browser, DAY, between};
 
 /// In the order of their seats. Ann is the founder.
@@ -94,7 +94,7 @@ impl Organisation {
             .open(&at(&self.group, "propose/bylaws"))
             .await;
         save_bylaws(member, answers).await;
-        self.site.club.propose_edits(member).await;
+        propose_edits(&self.site.club, member).await;
         self.site.wait(1).await;
     }
 

@@ -1,8 +1,9 @@
 //! Compares the figures of the books with the model, wherever a page or the API shows them.
 
+use harness::venture::at;
+use harness::venture::books::PAY;
+
 use super::history::{History, Payer, Stage};
-use crate::joint_steps::PAY;
-use crate::venture::at;
 
 const AVAILABLE: &str = "Available to spend";
 const WAITING: &str = "Under review or waiting";

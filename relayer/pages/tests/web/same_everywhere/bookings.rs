@@ -1,13 +1,13 @@
 //! Takes bookings to their ends, and compares each cost wherever the driver, the treasurer or the owner sees it.
 
+use harness::venture::Venture;
+use harness::venture::books::{assert_balance, pay};
 use test_support::dice::Dice;
 
 use crate::Browser;
 use crate::booking_costs::{LIMITS, assert_position, offer_truck};
-use crate::joint_steps::{assert_balance, pay};
-use crate::shared_resources::record;
+use crate::shared_resources::{adopt, book, conclude, record};
 use crate::sharing_terms::{PAY, sharing};
-use crate::venture::Venture;
 
 /// These amounts are in cents.
 const HOURLY_RATE: usize = 1_250;
@@ -41,7 +41,7 @@ impl Bookings {
         let hours: u8 = self.dice.pick(&[2, 4]);
         let price = usize::from(hours) * HOURLY_RATE;
         let driver = &mut self.swimmers[1];
-        let booking = self.site.book(&self.truck, hours.into(), driver).await;
+        let booking = book(&self.site, &self.truck, hours.into(), driver).await;
         driver.shows(200, &format!("Swimmers: {}", dollars(price)));
         if is_cancelled {
             let fee = (price / 2).to_string();
@@ -83,11 +83,11 @@ impl Bookings {
         if by_vote {
             let driver = &mut self.swimmers[1];
             self.site.act(driver, booking, "put-to-vote", &[]).await;
-            self.site.adopt(&payer, &mut self.swimmers).await;
+            adopt(&self.site, &payer, &mut self.swimmers).await;
         } else {
             let treasurer = &mut self.swimmers[0];
             self.site.act(treasurer, booking, PAY, &[]).await;
-            self.site.conclude().await;
+            conclude(&self.site).await;
         }
         self.compare_booking(booking, &cost).await;
         let unpaid = "Approved but not yet paid";

@@ -1,7 +1,8 @@
 //! Compares the state that each page, feed, mail and REST answer gives for a payment with the model's.
 
+use harness::venture::at;
+
 use super::history::{History, Payer, Payment, Stage};
-use crate::venture::at;
 use crate::{Browser, between};
 
 const LABELS: [(Stage, &str); 5] = [

@@ -1,10 +1,10 @@
 //! The model of a group's payments, and the steps that take them to their ends in a random order.
 
+use harness::venture::{Venture, at};
 use serde_json::json;
 use test_support::dice::Dice;
 
 use crate::joint_updates::{pay_in, private_feed};
-use crate::venture::{Venture, at};
 use crate::{Browser, DAY};
 
 /// In dollars. They differ by more than a tenth, so that none counts as a repeat of a vetoed one.

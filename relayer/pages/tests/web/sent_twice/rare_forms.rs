@@ -1,17 +1,17 @@
 //! Repeats the forms about money and members that no other test takes to their success.
 
-use harness::browser::repeating;
+use harness::browser::{form, repeating};
+use harness::venture::books::{pay, today};
+use harness::venture::{Venture, at};
 use serde_json::json;
 
-use crate::books::form;
 use crate::books_steps::{Books, column};
+use crate::complete_group::found_complete;
 use crate::first_officers::site;
-use crate::joint_steps::{pay, today};
 use crate::member_list::with_absent_members;
 use crate::partner_checks::{funded_with_votes_by_members, request_payment};
 use crate::recovery::ann_stakes;
 use crate::two_sites::TwoSites;
-use crate::venture::{Venture, at};
 use crate::{Browser, Club, DAY, between, ethereum};
 
 /// Plays a story while its members repeat these forms.
@@ -113,7 +113,7 @@ fn the_opening_figures_are_discarded_once() {
     play(&["discard-opening"], async {
         let list = "Name;Email;Office\nEve;eve@example.org;treasurer\nAda;ada@example.org;\nBo;bo@example.org;";
         let site = site().await;
-        let (group, mut members) = site.found_complete(&[("balance", "90")], list).await;
+        let (group, mut members) = found_complete(&site, &[("balance", "90")], list).await;
         let page = at(&group, "opening");
         let treasurer = members[0].open(&page).await;
         treasurer.shows(200, "form-enter-opening");

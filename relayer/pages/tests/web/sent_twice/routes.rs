@@ -1,16 +1,17 @@
 //! Every POST route only prepares something to sign, is sent three times here, or is listed with a reason.
 
 use cosmwasm_std::Binary;
+use harness::setup::array;
+use harness::venture::Venture;
 use serde_json::{Value, json};
 
 use super::{MARK, busy_coop, changed, coop_in_session, tables, with_two_copies};
 use crate::books_steps::Books;
+use crate::complete_group::found_complete;
 use crate::coop::Coop;
 use crate::first_officers::site;
 use crate::host::become_host;
 use crate::organisations::Organisation;
-use crate::setup::array;
-use crate::venture::Venture;
 use crate::{Browser, DAY};
 
 const GROUP: &str = "/api/v1/groups/{group}/";
@@ -377,7 +378,7 @@ impl Run {
         let list = "Name;Email;Office;Share\nEve;eve@example.org;treasurer;10\nAda;ada@example.org;;10\n\
             Bo;bo@example.org;;10\nCy;cy@example.org;;10";
         let site = site().await;
-        let (group, members) = Box::pin(site.found_complete(&[("balance", "90")], list)).await;
+        let (group, members) = Box::pin(found_complete(&site, &[("balance", "90")], list)).await;
         self.move_to(site, group, members);
     }
 

@@ -7,12 +7,13 @@ use folkmoot_rules::Status as ProposalStatus;
 use folkmoot_services::books::{ObligationKind, ObligationView, Status};
 use folkmoot_services::groups::types::ProposalSummary;
 use folkmoot_services::paging::Paged;
+use harness::setup::{Part, Parts, Setup, array};
+use harness::site::heights;
+use harness::venture::{TERMS, Venture};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::setup::{Part, Parts, Setup, array};
-use crate::two_sites::{TwoSites, heights};
-use crate::venture::{TERMS, Venture};
+use crate::two_sites::TwoSites;
 use crate::{Browser, DAY, key_of};
 
 /// The Swimmers have their own site. The others share the venture's.
@@ -107,8 +108,8 @@ impl Clubs {
 
     pub(super) async fn stop(self) {
         for site in [self.sites.town, self.sites.country] {
-            site.club.relay.stop().await.unwrap();
-            site.club.world.stopped().await;
+            site.club.site.relay.stop().await.unwrap();
+            site.club.site.world.stopped().await;
         }
     }
 
@@ -153,7 +154,7 @@ impl Clubs {
     /// Returns when neither site has anything left to do or to send. Most of a history's time goes here, so it leaves out
     /// the extra round of [`TwoSites::settles`].
     pub(super) async fn sync(&self) {
-        let sites = [&self.sites.town.club, &self.sites.country.club];
+        let sites = [&self.sites.town.club.site, &self.sites.country.club.site];
         for _ in 0..50 {
             let mut settled_at = Vec::new();
             for site in sites {

@@ -3,6 +3,7 @@
 use std::sync::OnceLock;
 
 use folkmoot_services::books::ObligationKind;
+use harness::setup::Setup;
 use serde_json::{Value, json};
 use test_support::dice::Dice;
 
@@ -10,7 +11,6 @@ use super::bank::Bank;
 use super::clubs::{Club, Member};
 use super::partners::propose_plan;
 use super::{CALM_SEED, History};
-use crate::setup::Setup;
 
 const LEAGUE: &str = "League";
 

@@ -3,12 +3,12 @@
 use folkmoot_services::books::ObligationKind;
 use folkmoot_services::groups::types::GroupMember;
 use folkmoot_services::paging::Paged;
+use harness::venture::BARBECUE;
 use serde_json::json;
 
 use super::History;
 use super::bank::Purpose;
 use super::clubs::{Club, Member, cents};
-use crate::partners::BARBECUE;
 
 pub(super) async fn propose_plan(member: Member<'_>, group: &str, plan: &str) {
     let request = json!({ "representative": (group == member.home).then_some(1) });

@@ -6,13 +6,12 @@ use folkmoot_services::books::bank_ledger::BankLedgerRow;
 use folkmoot_services::paging::Paged;
 use folkmoot_services::{database, restores};
 use futures::future::LocalBoxFuture;
+use harness::venture::{Backup, Venture};
 use serde_json::json;
 
 use super::History;
 use super::clubs::{Club, Clubs, cents};
 use super::paying::{record, side_of};
-use crate::remote_steps::Backup;
-use crate::venture::Venture;
 
 /// What happens between the backup and the restore.
 #[derive(Debug, Clone, Copy)]

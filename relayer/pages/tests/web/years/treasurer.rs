@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use folkmoot_services::books::DebtStep;
+use harness::venture::books::{CONFIRM, PAY, RECORD};
 use serde_json::json;
 
 use super::History;
 use super::clubs::{Club, cents};
 use crate::between;
-use crate::joint_steps::{CONFIRM, PAY, RECORD};
 
 /// Positions among a club's members.
 const TREASURER: usize = 0;

@@ -1,10 +1,11 @@
 //! A partner leaves while the Swimmers still owe their share of $200. The Hikers have paid their $400.
 
+use harness::venture::books::CONFIRM;
+
 use super::History;
 use super::clubs::{Club, cents};
 use super::restores::Lost;
 use super::treasurer::PAY_SHARE;
-use crate::joint_steps::CONFIRM;
 
 impl History {
     /// Checks that the remaining tasks bring both partners to their bank balances and their fair amounts.

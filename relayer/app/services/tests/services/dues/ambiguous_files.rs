@@ -1,10 +1,10 @@
 //! Statements that would give a wrong total without the treasurer's answer, or without their own balance.
 
 use folkmoot_services::books;
+use harness::site::input;
 use serde_json::json;
 
 use super::Club;
-use crate::default_site::input;
 
 const TWO_ACCOUNTS_CSV: &str = "Account number,Date,Description,Amount
 11112222,2026-11-16,Ada Stone dues,30.00

@@ -3,10 +3,10 @@
 use folkmoot_rules::{Choice, Status};
 use folkmoot_services::Error;
 use folkmoot_services::books::{ReportQuery, accounts, record_charge, year_report};
+use harness::site::input;
 use serde_json::json;
 
 use super::Club;
-use crate::default_site::input;
 
 async fn propose_repayment(club: &Club, amount: i64) -> Result<(), Error> {
     let visit = club.site.visit("Hana").await;

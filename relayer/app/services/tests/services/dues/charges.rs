@@ -2,11 +2,11 @@
 
 use folkmoot_api::charter::Stage;
 use folkmoot_rules::Seconds;
+use harness::club::SWIMMERS;
 use harness::keys::Passkey;
 use serde_json::json;
 
 use super::{Club, rate};
-use crate::default_site::SWIMMERS;
 
 #[tokio::test]
 async fn a_new_rate_credits_the_overlapping_months_whenever_it_is_set() {

@@ -1,10 +1,10 @@
 //! Who can correct an account, and who learns of it.
 
 use folkmoot_services::{books, personal_data};
+use harness::site::input;
 use serde_json::{Value, json};
 
 use super::{Club, rate};
-use crate::default_site::input;
 
 fn add(account: u32, amount: i64) -> Value {
     json!({ "add": [{ "account": account, "amount": amount }] })

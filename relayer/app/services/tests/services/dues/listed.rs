@@ -15,11 +15,11 @@ use folkmoot_services::members::routes::ListRequest;
 use folkmoot_services::personal_data::register;
 use folkmoot_services::query::Query;
 use folkmoot_services::register::members::MemberList;
-use harness::club::NewClub;
+use harness::club::{HIKERS, NewClub};
+use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
 
 use super::{Club, rate};
-use crate::default_site::{DefaultSite, HIKERS, input};
 
 fn founders() -> NewClub {
     NewClub::new("Hikers", &[&HIKERS[..], &["Nora", "Walt"]].concat())

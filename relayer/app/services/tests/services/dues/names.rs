@@ -5,11 +5,11 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::books::accounts::Directory;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::{forget_unclaimed, propose_list};
-use harness::club::NewClub;
+use harness::club::{HIKERS, NewClub};
+use harness::site::DefaultSite;
 use serde_json::json;
 
 use super::{Club, rate};
-use crate::default_site::{DefaultSite, HIKERS};
 
 impl Club {
     async fn invite_by_vote(&self, names: &[&str]) {

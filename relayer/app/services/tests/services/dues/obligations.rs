@@ -2,10 +2,10 @@
 
 use folkmoot_services::Error;
 use folkmoot_services::books::{self, ObligationView};
+use harness::site::input;
 use serde_json::{Value, json};
 
 use super::{Club, rate};
-use crate::default_site::input;
 
 impl Club {
     /// Reads one obligation a page, and returns them in the order of their accounts.

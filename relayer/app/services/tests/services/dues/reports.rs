@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use folkmoot_rules::Choice;
 use folkmoot_services::books::{self, LedgerPart, ReportRow, YearReport, bank_ledger};
 use folkmoot_services::secret::random_token;
+use harness::site::input;
 use serde_json::json;
 
 use super::{Club, rate};
-use crate::default_site::input;
 
 fn by_category(rows: impl Iterator<Item = (bool, Vec<LedgerPart>)>) -> Vec<(&'static str, i64)> {
     let mut totals = BTreeMap::new();

@@ -2,11 +2,11 @@
 
 use folkmoot_services::books;
 use harness::club::NewClub;
+use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
 
 use super::reports::listed;
 use super::{Club, rate};
-use crate::default_site::{DefaultSite, input};
 
 const PEOPLE: [&str; 9] = [
     "Ann Lee",

@@ -1,10 +1,10 @@
 //! The dues of release 0.1.1 become lines, and nobody's debt changes.
 
 use folkmoot_services::register::PrivateText;
+use harness::site::input;
 use serde_json::{Value, json};
 
 use super::{Club, rate};
-use crate::default_site::input;
 use crate::site::migrate;
 
 fn imported(date: &str, amount: u64, payer: u32, description: &str) -> Value {

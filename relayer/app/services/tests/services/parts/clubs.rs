@@ -9,10 +9,10 @@ use folkmoot_services::preflight::Mode;
 use folkmoot_services::secret::random_token;
 use folkmoot_services::ventures;
 use harness::builders::DAY;
+use harness::club::{HIKERS, SWIMMERS};
+use harness::site::{DefaultSite, input};
+use harness::venture::Venture;
 use serde_json::{Value, json};
-
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, input};
-use crate::ventures::Venture;
 
 pub const PADDLERS: [&str; 3] = ["Pia", "Pat", "Pip"];
 
@@ -27,10 +27,10 @@ pub struct Club<'a> {
 /// Returns the Hikers and the Swimmers.
 pub fn founders(venture: &Venture) -> [Club<'_>; 2] {
     [(&venture.hikers, HIKERS), (&venture.swimmers, SWIMMERS)].map(|(address, members)| Club {
-        site: &venture.site,
+        site: &venture.club.site,
         address,
         members,
-        venture: &venture.address,
+        venture: &venture.venture,
     })
 }
 

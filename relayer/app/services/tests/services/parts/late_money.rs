@@ -8,12 +8,13 @@ use folkmoot_services::books::joint_steps::{self, VentureBalances};
 use folkmoot_services::books::{self, Decision, ObligationKind};
 use folkmoot_services::ventures;
 use harness::builders::DAY;
+use harness::site::input;
+use harness::venture::Venture;
 use serde_json::{Value, json};
 
 use super::assert_says;
 use super::clubs::{Club, finish, founders, pass, spend};
-use crate::default_site::input;
-use crate::ventures::Venture;
+use crate::ventures::funded_venture;
 
 /// A day before any change of partners.
 pub(super) const EARLIER: Option<&str> = Some("2025-12-31");
@@ -68,7 +69,7 @@ pub(super) async fn with_late_grant<'a>(venture: &'a Venture, third: &'a str) ->
     finish(&all).await;
     hikers.record(-300, EARLIER).await;
     hikers.record(300_000, EARLIER).await;
-    let entry = swimmers.books(&venture.address).await.to_confirm.remove(0);
+    let entry = swimmers.books(&venture.venture).await.to_confirm.remove(0);
     assert_says(&entry.details.concat(), "2/3");
     assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
     assert_eq!(hikers.refunds().await, [206_467, 103_233, 30_000]);
@@ -77,11 +78,11 @@ pub(super) async fn with_late_grant<'a>(venture: &'a Venture, third: &'a str) ->
 
 #[tokio::test]
 async fn a_late_grant_gives_no_debt_even_if_everything_is_spent() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let third = founders(&venture)[0].found_paddlers().await;
     let all @ [.., paddlers] = Box::pin(with_late_grant(&venture, &third)).await;
     let periods = paddlers
-        .books(&venture.address)
+        .books(&venture.venture)
         .await
         .joint
         .unwrap()
@@ -98,7 +99,7 @@ async fn a_late_grant_gives_no_debt_even_if_everything_is_spent() {
 
 #[tokio::test]
 async fn a_newcomer_leaves_with_one_payment_of_its_fair_part() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let third = founders(&venture)[0].found_paddlers().await;
     let all @ [hikers, _, paddlers] = Box::pin(with_late_grant(&venture, &third)).await;
     assert_says(&paddlers.leave().await, "$300");
@@ -113,7 +114,7 @@ async fn a_newcomer_leaves_with_one_payment_of_its_fair_part() {
 
 #[tokio::test]
 async fn a_holder_that_leaves_hands_over_the_others_fair_parts() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let third = founders(&venture)[0].found_paddlers().await;
     let all @ [hikers, _, paddlers] = Box::pin(with_late_grant(&venture, &third)).await;
     hikers.leave().await;
@@ -129,13 +130,13 @@ async fn a_holder_that_leaves_hands_over_the_others_fair_parts() {
 
 #[tokio::test]
 async fn a_discarded_duplicate_is_only_a_note() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     spend(&both, 50_000).await;
     hikers.record(30_000, None).await;
     finish(&both).await;
     swimmers.record(30_000, None).await;
-    hikers.discard(&venture.address).await;
+    hikers.discard(&venture.venture).await;
     assert_says(&swimmers.leave().await, "Already recorded");
     assert_says(
         &swimmers.balances().await.uncounted.concat(),
@@ -147,18 +148,18 @@ async fn a_discarded_duplicate_is_only_a_note() {
 #[tokio::test]
 async fn lapsed_income_counts_once_it_is_recorded_again_with_its_date() {
     for (date, refund) in [(EARLIER, 13_333), (None, 3_333)] {
-        let venture = Box::pin(Venture::funded()).await;
+        let venture = funded_venture().await;
         let both @ [hikers, swimmers] = founders(&venture);
         spend(&both, 50_000).await;
         finish(&both).await;
         swimmers.record(30_000, None).await;
         swimmers.leave().await;
-        venture.site.wait(30 * DAY).await;
+        venture.club.wait(30 * DAY).await;
         assert_eq!(swimmers.balance().await, 3_333);
         let first_id = swimmers.books(swimmers.address).await.debts.remove(0).id;
         hikers.book_alone(30_000, date).await;
         assert_eq!(hikers.to_pay().await, [refund.to_string()]);
-        let visit = venture.site.visit("Sam").await;
+        let visit = venture.club.visit("Sam").await;
         let (cx, club) = visit.in_group(swimmers.address);
         Box::pin(books::preview_debt(cx, club, &first_id))
             .await
@@ -176,7 +177,7 @@ async fn lapsed_income_counts_once_it_is_recorded_again_with_its_date() {
 
 #[tokio::test]
 async fn a_charge_that_a_leaver_discards_counts_once_it_is_recorded_again() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     hikers.record(-300, None).await;
     swimmers.leave().await;
@@ -188,12 +189,12 @@ async fn a_charge_that_a_leaver_discards_counts_once_it_is_recorded_again() {
 
 #[tokio::test]
 async fn a_payment_cannot_take_a_leavers_late_income() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let [hikers, swimmers] = founders(&venture);
     swimmers.leave().await;
     hikers.book_alone(30_000, EARLIER).await;
-    let visit = venture.site.visit("Hana").await;
-    let (cx, joint) = visit.in_group(&venture.address);
+    let visit = venture.club.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.venture);
     for (amount, refusal) in [(60_001, Some("above-free-money")), (60_000, None)] {
         let request = input(json!({ "payee": "me", "amount": amount, "description": "Tent" }));
         let result = Box::pin(books::request_payment(cx, joint, request)).await;
@@ -201,25 +202,25 @@ async fn a_payment_cannot_take_a_leavers_late_income() {
     }
 
     let third = hikers.found_paddlers().await;
-    let visit = venture.site.visit("Pia").await;
+    let visit = venture.club.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "60001" }] });
     let issued = Box::pin(ventures::start(
         cx,
-        venture.site.host(),
+        venture.club.host(),
         club,
         input(terms),
         None,
     ))
     .await;
     let plan = hikers
-        .accept(&venture.address, &issued.unwrap().links[0].link)
+        .accept(&venture.venture, &issued.unwrap().links[0].link)
         .await;
-    let visit = venture.site.visit("Hana").await;
-    let (cx, joint) = visit.in_group(&venture.address);
+    let visit = venture.club.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.venture);
     let joining = Box::pin(ventures::proposal(
         cx,
-        venture.site.host(),
+        venture.club.host(),
         joint,
         &plan.id,
         None,
@@ -231,7 +232,7 @@ async fn a_payment_cannot_take_a_leavers_late_income() {
 
 #[tokio::test]
 async fn a_partly_paid_refund_keeps_its_transfer_and_the_rest_follows_the_balance() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     swimmers.leave().await;
     let id = swimmers.books(swimmers.address).await.debts.remove(0).id;
@@ -249,13 +250,13 @@ async fn a_partly_paid_refund_keeps_its_transfer_and_the_rest_follows_the_balanc
 
 #[tokio::test]
 async fn a_balance_that_was_written_off_is_not_asked_for_again() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     swimmers.leave().await;
     finish(&both).await;
     hikers.book_alone(-9_000, EARLIER).await;
     let id = hikers.books(hikers.address).await.differences.remove(0).id;
-    let visit = venture.site.visit("Hana").await;
+    let visit = venture.club.visit("Hana").await;
     let (cx, club) = visit.in_group(hikers.address);
     let side = input(json!({ "id": id, "role": "payee" }));
     hikers
@@ -278,20 +279,20 @@ async fn return_nested_share(venture: &Venture) {
     let both @ [hikers, swimmers] = founders(venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
-    let visit = venture.site.visit("Pia").await;
+    let visit = venture.club.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let terms = json!({ "name": "League", "share": "4500", "partners": [{ "name": "Summer Committee", "share": "45000" }] });
     let issued = Box::pin(ventures::start(
         cx,
-        venture.site.host(),
+        venture.club.host(),
         club,
         input(terms),
         None,
     ))
     .await
     .unwrap();
-    let plan = hikers.accept(&venture.address, &issued.links[0].link).await;
-    hikers.agree(&venture.address, &plan.id).await.unwrap();
+    let plan = hikers.accept(&venture.venture, &issued.links[0].link).await;
+    hikers.agree(&venture.venture, &plan.id).await.unwrap();
     pass(&both).await;
     paddlers.agree(&third, &plan.id).await.unwrap();
     pass(&[paddlers]).await;
@@ -305,7 +306,7 @@ async fn return_nested_share(venture: &Venture) {
     assert_eq!(finish(&both).await, [60_000, 85_000]);
     hikers
         .propose(
-            &venture.address,
+            &venture.venture,
             Decision::Leave {
                 venture: league.clone(),
             },
@@ -317,7 +318,7 @@ async fn return_nested_share(venture: &Venture) {
 
 #[tokio::test]
 async fn a_share_that_returns_from_a_larger_venture_reaches_the_leaver() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, _] = founders(&venture);
     Box::pin(return_nested_share(&venture)).await;
     assert_eq!(finish(&both).await, [60_000, 100_000]);
@@ -326,9 +327,9 @@ async fn a_share_that_returns_from_a_larger_venture_reaches_the_leaver() {
 
 #[tokio::test]
 async fn a_debt_that_only_the_upgrade_creates_waits_for_both_treasurers() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [_, swimmers] = founders(&venture);
-    let visit = venture.site.visit("Hana").await;
+    let visit = venture.club.visit("Hana").await;
     // With a later time, everything in this test is from before the upgrade.
     let upgraded_at = visit.context().now() + 100 * DAY;
     let insert = sqlx::query("INSERT INTO books_settings VALUES ('', 'balances-since', $1)");
@@ -342,7 +343,7 @@ async fn a_debt_that_only_the_upgrade_creates_waits_for_both_treasurers() {
         assert_eq!(finish(&both).await, [60_000, 85_000]);
         assert_eq!(swimmers.balances().await.partners[0].unconfirmed, 15_000);
         for (member, may_confirm) in [(club.members[1], false), (club.members[0], true)] {
-            let visit = venture.site.visit(member).await;
+            let visit = venture.club.visit(member).await;
             let (cx, group) = visit.in_group(club.address);
             let result = Box::pin(joint_steps::confirm_debt(
                 cx,
@@ -359,13 +360,13 @@ async fn a_debt_that_only_the_upgrade_creates_waits_for_both_treasurers() {
 
 #[tokio::test]
 async fn a_charge_after_closing_lowers_the_refunds_unless_it_is_discarded() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     close(&both).await;
     hikers.record(-9_000, None).await;
-    swimmers.discard(&venture.address).await;
+    swimmers.discard(&venture.venture).await;
     hikers.record(-12_000, None).await;
-    swimmers.confirm(&venture.address).await;
+    swimmers.confirm(&venture.venture).await;
     assert_eq!(hikers.to_pay().await, ["16000"]);
     assert_eq!(finish(&both).await, [92_000, 96_000]);
     assert_eq!(hikers.expected_at_bank().await, 92_000);
@@ -373,12 +374,12 @@ async fn a_charge_after_closing_lowers_the_refunds_unless_it_is_discarded() {
 
 #[tokio::test]
 async fn the_holder_advances_a_late_cost_above_the_books() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     swimmers.leave().await;
     finish(&both).await;
     hikers.record(-50_000, EARLIER).await;
-    while hikers.work(&venture.address).await {}
+    while hikers.work(&venture.venture).await {}
     let debt = swimmers.books(swimmers.address).await.differences.remove(0);
     assert_eq!(
         (debt.kind, debt.sides[0].owed),
@@ -390,25 +391,25 @@ async fn the_holder_advances_a_late_cost_above_the_books() {
         [20_000, -16_667, -20_000]
     );
     assert_eq!(finish(&both).await, [60_000, 83_333]);
-    assert_eq!(venture.site.balance("Hana", &venture.address).await, 6_667);
+    assert_eq!(venture.club.balance("Hana", &venture.venture).await, 6_667);
     assert_eq!(hikers.expected_at_bank().await, 66_667);
 }
 
 #[tokio::test]
 async fn a_duplicate_is_reversed_although_a_leaver_has_been_paid_its_part_of_it() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     hikers.record(300_000, None).await;
     finish(&both).await;
     swimmers.leave().await;
     assert_eq!(finish(&both).await, [60_000, 200_000]);
 
-    let visit = venture.site.visit("Hana").await;
-    let (cx, joint) = visit.in_group(&venture.address);
+    let visit = venture.club.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.venture);
     let (id, _) = books::reversible(cx, joint).next().unwrap();
     let advance = Box::pin(books::reverse_income(cx, joint, &id, "key")).await;
     hikers.sign(advance.unwrap().order).await;
-    while hikers.work(&venture.address).await {}
+    while hikers.work(&venture.venture).await {}
     assert_eq!(swimmers.balance().await, -100_000);
     assert_eq!(finish(&both).await, [60_000, 100_000]);
     assert_eq!(hikers.refunds().await, [40_000]);
@@ -460,28 +461,28 @@ async fn owe_dues(both: [Club<'_>; 2], paddlers: Club<'_>) {
 
 #[tokio::test]
 async fn votes_to_join_leave_and_close_name_the_ventures_unpaid_dues() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     Box::pin(owe_dues(both, hikers.paddlers(&third))).await;
-    let leaving = json!({ "leave": { "group": venture.address } });
+    let leaving = json!({ "leave": { "group": venture.venture } });
     let closing = json!({ "close_venture": {} });
     for (member, group, action) in [
         ("Sol", swimmers.address, leaving),
         ("Hugo", hikers.venture, closing),
     ] {
-        let visit = venture.site.visit(member).await;
+        let visit = venture.club.visit(member).await;
         let (cx, group) = visit.in_group(group);
         let warnings = Box::pin(books::unpaid_dues(cx, group, &input(action))).await;
         assert_says(&warnings.unwrap().concat(), "$120");
     }
 
     let members = ["Ria", "Rob", "Roy"];
-    let address = Box::pin(venture.site.add_club("Rowers", &members)).await;
-    Box::pin(venture.site.fund(&address, &members)).await;
-    let visit = venture.site.visit("Ria").await;
+    let address = Box::pin(venture.club.add_club("Rowers", &members)).await;
+    Box::pin(venture.club.fund(&address, &members)).await;
+    let visit = venture.club.visit("Ria").await;
     let (cx, uninvited) = visit.in_group(&address);
-    let joining = input(json!({ "join": { "group": venture.address, "lead_time": DAY } }));
+    let joining = input(json!({ "join": { "group": venture.venture, "lead_time": DAY } }));
     let warnings = Box::pin(books::unpaid_dues(cx, uninvited, &joining)).await;
     assert!(warnings.unwrap().is_empty());
     let rowers = Club {
@@ -495,13 +496,13 @@ async fn votes_to_join_leave_and_close_name_the_ventures_unpaid_dues() {
 #[tokio::test]
 async fn an_earlier_leaver_shares_a_cost_after_closing_up_to_its_refund() {
     for (cost, balances) in [(50_000, [66_667, 83_333]), (70_000, [50_000, 80_000])] {
-        let venture = Box::pin(Venture::funded()).await;
+        let venture = funded_venture().await;
         let both @ [hikers, swimmers] = founders(&venture);
         swimmers.leave().await;
         close(&[hikers]).await;
         finish(&both).await;
         hikers.record(-cost, EARLIER).await;
-        venture.site.wait(30 * DAY).await;
+        venture.club.wait(30 * DAY).await;
         assert_eq!(finish(&both).await, balances);
         assert_eq!(hikers.expected_at_bank().await.cast_unsigned(), balances[0]);
     }
@@ -510,7 +511,7 @@ async fn an_earlier_leaver_shares_a_cost_after_closing_up_to_its_refund() {
 #[tokio::test]
 async fn a_leavers_balance_stays_with_the_holder_that_owed_it() {
     for accepts_first in [false, true] {
-        let venture = Box::pin(Venture::funded()).await;
+        let venture = funded_venture().await;
         let third = founders(&venture)[0].found_paddlers().await;
         let both @ [hikers, swimmers] = founders(&venture);
         let all @ [.., paddlers] = [hikers, swimmers, hikers.paddlers(&third)];
@@ -519,7 +520,7 @@ async fn a_leavers_balance_stays_with_the_holder_that_owed_it() {
         swimmers.leave().await;
         finish(&all).await;
         hikers.record(15_000, EARLIER).await;
-        paddlers.confirm(&venture.address).await;
+        paddlers.confirm(&venture.venture).await;
         assert_eq!(hikers.to_pay().await, ["5000"]);
 
         hikers.leave().await;

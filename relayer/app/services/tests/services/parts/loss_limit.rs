@@ -3,14 +3,14 @@
 use folkmoot_services::books::Decision;
 
 use super::clubs::{finish, founders, pass, spend};
-use crate::ventures::Venture;
+use crate::ventures::funded_venture;
 
 /// A day before the Paddlers joined.
 const FIRST_PERIOD: Option<&str> = Some("2026-01-01");
 
 #[tokio::test]
 async fn a_leaver_owes_at_most_its_refund_for_a_cost_of_an_earlier_period() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
@@ -27,7 +27,7 @@ async fn a_leaver_owes_at_most_its_refund_for_a_cost_of_an_earlier_period() {
 
 #[tokio::test]
 async fn spending_everything_after_a_late_cost_takes_only_the_shares() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
@@ -37,7 +37,7 @@ async fn spending_everything_after_a_late_cost_takes_only_the_shares() {
     hikers.record(-27_000, FIRST_PERIOD).await;
     assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
     spend(&all, 63_000).await;
-    hikers.propose(&venture.address, Decision::Close {}).await;
+    hikers.propose(&venture.venture, Decision::Close {}).await;
     pass(&all).await;
     assert_eq!(finish(&all).await, [60_000, 80_000, 70_000]);
 }

@@ -1,12 +1,12 @@
 //! Each club's net assets, according to its year's report. Transfers, entries and corrections must not change that.
 
 use folkmoot_services::books::{self, Position};
+use harness::site::input;
 use serde_json::json;
 
 use super::clubs::{Club, finish, founders, pass};
 use super::late_money::{EARLIER, close, with_late_grant};
-use crate::default_site::input;
-use crate::ventures::Venture;
+use crate::ventures::{funded_venture, proposed_venture};
 
 impl Club<'_> {
     async fn position(self, group: &str, year: i16) -> Position {
@@ -48,7 +48,7 @@ async fn take_step(clubs: &[Club<'_>]) -> bool {
 
 #[tokio::test]
 async fn a_share_counts_once_until_it_is_confirmed() {
-    let venture = Box::pin(Venture::proposed()).await;
+    let venture = proposed_venture().await;
     let both = founders(&venture);
     pass(&both).await;
     assert_worth(&both, &[100_000, 100_000]).await;
@@ -57,7 +57,7 @@ async fn a_share_counts_once_until_it_is_confirmed() {
 #[tokio::test]
 async fn a_late_grant_counts_before_its_correction_and_during_a_handover() {
     for leaver in [2, 0] {
-        let venture = Box::pin(Venture::funded()).await;
+        let venture = funded_venture().await;
         let third = founders(&venture)[0].found_paddlers().await;
         let all = Box::pin(with_late_grant(&venture, &third)).await;
         all[leaver].leave().await;
@@ -67,7 +67,7 @@ async fn a_late_grant_counts_before_its_correction_and_during_a_handover() {
 
 #[tokio::test]
 async fn a_leaver_keeps_its_part_while_its_refund_waits() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let [hikers, swimmers] = founders(&venture);
     hikers.record(30_000, None).await;
     swimmers.leave().await;
@@ -76,43 +76,43 @@ async fn a_leaver_keeps_its_part_while_its_refund_waits() {
 
 #[tokio::test]
 async fn the_holder_is_owed_its_advance_and_a_partners_part_of_a_cost_after_closing() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     swimmers.leave().await;
     finish(&both).await;
     hikers.record(-50_000, EARLIER).await;
-    while hikers.work(&venture.address).await {}
-    let own = hikers.position(&venture.address, 2026).await;
+    while hikers.work(&venture.venture).await {}
+    let own = hikers.position(&venture.venture, 2026).await;
     assert_eq!(own.net, 6_667, "{own:?}");
     assert_worth(&both, &[66_667, 83_333]).await;
 
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     close(&both).await;
     assert_worth(&both, &[100_000, 100_000]).await;
     hikers.record(-12_000, None).await;
-    swimmers.confirm(&venture.address).await;
+    swimmers.confirm(&venture.venture).await;
     assert_worth(&both, &[92_000, 96_000]).await;
 }
 
 #[tokio::test]
 async fn an_entry_for_december_counts_in_its_year_although_it_is_corrected_in_january() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
-    venture.site.wait_until("2026-12-20T12:00Z").await;
+    venture.club.wait_until("2026-12-20T12:00Z").await;
     swimmers.leave().await;
-    venture.site.wait_until("2027-01-10T12:00Z").await;
+    venture.club.wait_until("2027-01-10T12:00Z").await;
     hikers.book_alone(30_000, Some("2026-12-15")).await;
     assert_worth(&both, &[120_000, 110_000]).await;
-    let own = hikers.position(&venture.address, 2026).await;
+    let own = hikers.position(&venture.venture, 2026).await;
     assert_eq!(own.net, 60_000, "{own:?}");
 }
 
 #[tokio::test]
 async fn a_leavers_earlier_year_leaves_out_later_income_that_was_recorded_after_it_left() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
-    venture.site.wait_until("2027-01-10T12:00Z").await;
+    venture.club.wait_until("2027-01-10T12:00Z").await;
     swimmers.leave().await;
     hikers.book_alone(-30_000, Some("2026-12-25")).await;
     hikers.book_alone(12_000, Some("2027-01-05")).await;

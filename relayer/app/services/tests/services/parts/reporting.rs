@@ -3,7 +3,7 @@
 use folkmoot_services::books::{self, Decision, ReportQuery};
 
 use super::clubs::{Club, finish, founders, pass, spend};
-use crate::ventures::Venture;
+use crate::ventures::funded_venture;
 
 /// Sums the club's own bank transactions, and those that it holds for others.
 async fn own_and_held(club: Club<'_>) -> [i64; 2] {
@@ -21,11 +21,11 @@ async fn own_and_held(club: Club<'_>) -> [i64; 2] {
 
 #[tokio::test]
 async fn the_holders_bank_transactions_hold_nothing_after_closing() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     assert_eq!(own_and_held(hikers).await, [60_000, 60_000]);
     spend(&both, 45_000).await;
-    hikers.propose(&venture.address, Decision::Close {}).await;
+    hikers.propose(&venture.venture, Decision::Close {}).await;
     pass(&both).await;
     finish(&both).await;
     assert_eq!(own_and_held(hikers).await, [70_000, 0]);
@@ -34,14 +34,14 @@ async fn the_holders_bank_transactions_hold_nothing_after_closing() {
 
 #[tokio::test]
 async fn shares_and_refunds_are_neither_income_nor_spending() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     spend(&both, 45_000).await;
     hikers.record(3_000, None).await;
     finish(&both).await;
     swimmers.leave().await;
-    let visit = venture.site.visit("Hana").await;
-    let (cx, joint) = visit.in_group(&venture.address);
+    let visit = venture.club.visit("Hana").await;
+    let (cx, joint) = visit.in_group(&venture.venture);
     let query = ReportQuery::default();
     let report = Box::pin(books::year_report(cx, joint, &query))
         .await
@@ -53,20 +53,20 @@ async fn shares_and_refunds_are_neither_income_nor_spending() {
 
 #[tokio::test]
 async fn an_entry_for_a_share_says_whose_it_is_to_check_and_who_discarded_it() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, swimmers] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
     paddlers.join(&both).await;
     paddlers.mark_share().await;
     for (club, is_uninvolved) in [(hikers, false), (swimmers, true), (paddlers, false)] {
-        let entry = club.books(&venture.address).await.to_confirm.remove(0);
+        let entry = club.books(&venture.venture).await.to_confirm.remove(0);
         let text = entry.details.concat();
         assert_eq!(text.contains("Discard it only if"), is_uninvolved, "{text}");
     }
 
-    hikers.discard(&venture.address).await;
-    let visit = venture.site.visit("Pia").await;
+    hikers.discard(&venture.venture).await;
+    let visit = venture.club.visit("Pia").await;
     let (cx, club) = visit.in_group(&third);
     let notice = books::updates(cx, club).await.unwrap().remove(0);
     super::assert_says(&notice.title, "discarded your group's entry");
@@ -74,15 +74,15 @@ async fn an_entry_for_a_share_says_whose_it_is_to_check_and_who_discarded_it() {
 
 #[tokio::test]
 async fn the_report_values_a_share_at_the_end_of_its_year() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both = founders(&venture);
     spend(&both, 30_000).await;
     finish(&both).await;
-    venture.site.wait_until("2027-02-01T12:00Z").await;
+    venture.club.wait_until("2027-02-01T12:00Z").await;
     spend(&both, 15_000).await;
     finish(&both).await;
 
-    let visit = venture.site.visit("Hugo").await;
+    let visit = venture.club.visit("Hugo").await;
     let (cx, holder) = visit.in_group(&venture.hikers);
     for (year, bank, share, held) in [
         (2026, 90_000, 20_000, 30_000),
@@ -110,16 +110,16 @@ async fn the_report_values_a_share_at_the_end_of_its_year() {
 
 #[tokio::test]
 async fn a_row_with_a_shares_reference_is_not_offered_as_income() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let both @ [hikers, _] = founders(&venture);
     let third = hikers.found_paddlers().await;
     let paddlers = hikers.paddlers(&third);
     paddlers.join(&both).await;
-    let share = paddlers.books(&venture.address).await.debts.remove(0);
+    let share = paddlers.books(&venture.venture).await.debts.remove(0);
     let details = share.bank_details.unwrap();
     let reference = details.lines().last().unwrap();
 
-    let visit = venture.site.visit("Hana").await;
+    let visit = venture.club.visit("Hana").await;
     let (cx, holder) = visit.in_group(&venture.hikers);
     let today = books::date_of(cx, cx.now());
     let file = format!("Date,Description,Money in,Money out\n{today},{reference},150.00,");
@@ -145,7 +145,7 @@ async fn a_row_with_a_shares_reference_is_not_offered_as_income() {
 
 #[tokio::test]
 async fn a_label_has_one_figure_while_a_leavers_refund_is_unpaid() {
-    let venture = Box::pin(Venture::funded()).await;
+    let venture = funded_venture().await;
     let [hikers, swimmers] = founders(&venture);
     swimmers.leave().await;
     let refund = hikers.books(hikers.address).await.to_pay.remove(0);
@@ -153,7 +153,7 @@ async fn a_label_has_one_figure_while_a_leavers_refund_is_unpaid() {
         refund.description,
         "Refund after leaving “Summer Committee”"
     );
-    let site = &venture.site;
+    let site = &venture.club.site;
     site.request_payment("Hana", hikers.address, 15_500).await;
     pass(&[hikers]).await;
 

@@ -9,13 +9,13 @@ use folkmoot_rules::{Choice, Status};
 use folkmoot_services::books;
 use folkmoot_services::meetings::room::{self, Outcome, Relation, Step};
 use folkmoot_services::rules::Edit;
+use harness::site::input;
 
 use harness::keys::Passkey;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::hall::{Hall, WINNERS, spec};
-use crate::default_site::input;
 
 const ACCOUNT_VOTE: &str = "A member has objected to this account. Before you vote, look at its details under Money, on the page of the group's bank account.";
 

@@ -11,11 +11,11 @@ use folkmoot_services::meetings::room::Step;
 use folkmoot_services::notices::Delivery;
 use folkmoot_services::oversight::add_review;
 use folkmoot_services::rules::{self, Edit, Rulebook};
-use harness::club::NewClub;
+use harness::club::{NewClub, SWIMMERS};
+use harness::site::DefaultSite;
 use serde_json::json;
 
 use super::hall::{DAY, Hall, OLD_BOARD, WINNERS, appoint, board_of, board_powers, name, spec};
-use crate::default_site::{DefaultSite, SWIMMERS};
 
 impl Hall {
     /// A director objects, and the members then vote.

@@ -1,10 +1,10 @@
 //! A member whose membership the officers have ended, and who still has her seat.
 
 use folkmoot_services::{meetings, members};
+use harness::site::input;
 use serde_json::json;
 
 use super::hall::Hall;
-use crate::default_site::input;
 
 #[tokio::test]
 async fn an_ended_member_leaves_the_quorum_but_counts_if_she_comes() {

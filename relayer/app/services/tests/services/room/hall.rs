@@ -19,9 +19,9 @@ use folkmoot_services::rules::{self, Edit};
 use folkmoot_services::{Context, Error, books, invitations, meetings};
 use harness::club::NewClub;
 use harness::keys::Passkey;
+use harness::setup::Setup;
+use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
-
-use crate::default_site::{DefaultSite, Setup, input};
 
 pub const DAY: u64 = 86_400;
 pub const OLD_BOARD: [u32; 3] = [15, 16, 17];
@@ -80,7 +80,7 @@ impl Texts for Titles {
 impl Hall {
     /// The board has just taken office.
     pub async fn new() -> Self {
-        static SETUP: Setup<1> = Setup::new();
+        static SETUP: Setup = Setup::new();
         let (site, [club]) = SETUP
             .copy(async || {
                 let hall = Box::pin(Self::found(DefaultSite::empty().await)).await;
@@ -92,7 +92,7 @@ impl Hall {
 
     /// The group elects in the room, and its board's term has run for 22 days.
     pub async fn with_option() -> Self {
-        static SETUP: Setup<1> = Setup::new();
+        static SETUP: Setup = Setup::new();
         let (site, [club]) = SETUP
             .copy(async || {
                 let hall = Self::new().await;
@@ -105,7 +105,7 @@ impl Hall {
 
     /// Like [`Self::with_option`], and three voters can replace officers in the last fifth of their terms.
     pub async fn with_handover() -> Self {
-        static SETUP: Setup<1> = Setup::new();
+        static SETUP: Setup = Setup::new();
         let (site, [club]) = SETUP
             .copy(async || {
                 let hall = Self::new().await;

@@ -7,12 +7,12 @@ use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_services::deciding::prediction::predict;
 use folkmoot_services::meetings::room::{self, Step};
 use folkmoot_services::rules::Edit;
+use harness::site::DefaultSite;
 use serde_json::json;
 
 use super::hall::{
     DAY, Hall, OLD_BOARD, Sitting, WINNERS, appoint, board_of, board_powers, name, spec,
 };
-use crate::default_site::DefaultSite;
 
 /// A role, the places to fill, and the winners.
 type Election<'a> = (&'a str, usize, &'a [u32]);

@@ -7,10 +7,10 @@ use folkmoot_rules::{Choice, Rule, SeatId};
 use folkmoot_services::meetings::room::{self, Outcome};
 use folkmoot_services::meetings::{self, MeetingRecord};
 use folkmoot_services::rules::{self, Edit, Rulebook};
+use harness::site::input;
 use serde_json::{Value, json};
 
 use super::hall::{DAY, Hall, Sitting, WINNERS, board_of, name, spec};
-use crate::default_site::input;
 
 impl Sitting<'_> {
     async fn figures(&self) -> Value {

@@ -7,10 +7,10 @@ use folkmoot_services::meetings::room::{self, Outcome};
 use folkmoot_services::meetings::{self, Meeting, MeetingRecord};
 use folkmoot_services::notices::{Delivery, Kind};
 use folkmoot_services::rules::Edit;
+use harness::site::input;
 use serde_json::json;
 
 use super::hall::{DAY, Hall, Sitting, board_of, name, spec};
-use crate::default_site::input;
 
 #[tokio::test]
 async fn the_quorum_counts_the_list_and_each_proxy_once() {

@@ -3,10 +3,10 @@
 use folkmoot_rules::SeatId;
 use folkmoot_services::books::{self, Order, ReportQuery, accounts};
 use folkmoot_services::secret::random_token;
+use harness::site::input;
 use serde_json::json;
 
 use super::{Books, TREASURER};
-use crate::default_site::input;
 
 impl Books {
     /// Returns the balance, the report's closing balance, and the number of items that can be reversed.

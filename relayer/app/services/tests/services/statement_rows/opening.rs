@@ -1,10 +1,10 @@
 //! The opening entry, and the rows of a statement that it includes.
 
 use folkmoot_services::books::{self, ReportQuery, opening_entry};
+use harness::site::input;
 use serde_json::{Value, json};
 
 use super::{Books, CHAIR, TREASURER, assert_states};
-use crate::default_site::input;
 
 const DECEMBER: &str = "Date,Description,Amount,Balance
 2026-12-03,Council grant,400.00,1200.00

@@ -4,11 +4,13 @@ use folkmoot_rules::Choice;
 use folkmoot_services::Error;
 use folkmoot_services::books::{self, Role};
 use folkmoot_services::secret::random_token;
+use harness::club::{HIKERS, SWIMMERS};
+use harness::site::{DefaultSite, input};
+use harness::venture::Venture;
 use serde_json::json;
 
 use super::{Party, approve, moved, record_debt};
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS, input};
-use crate::ventures::Venture;
+use crate::ventures::proposed_venture;
 
 /// Prepares income for Sam to sign, and returns its warning.
 async fn prepare_income(
@@ -61,11 +63,12 @@ async fn another_groups_payment_is_not_recorded_as_ordinary_income() {
 #[tokio::test]
 async fn a_bounced_share_cannot_be_spent() {
     let Venture {
-        site,
+        club: site,
         hikers,
         swimmers,
-        address,
-    } = Box::pin(Venture::proposed()).await;
+        venture: address,
+        ..
+    } = proposed_venture().await;
     site.decide(&hikers, &HIKERS, Choice::Yes).await;
     site.decide(&swimmers, &SWIMMERS, Choice::Yes).await;
     let id = site.books("Sam", &swimmers).await.debts.remove(0).id;

@@ -3,12 +3,13 @@
 use folkmoot_rules::Choice;
 use folkmoot_services::books::{self, Role, TransferStep};
 use folkmoot_services::secret::random_token;
+use harness::club::{HIKERS, SWIMMERS};
+use harness::site::DefaultSite;
 use rand::rngs::StdRng;
 use rand::{RngCore, SeedableRng};
 use serde_json::json;
 
 use super::{Party, approve, moved, record_debt, sign};
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS};
 
 #[derive(Debug, Clone, Copy)]
 enum Mishap {

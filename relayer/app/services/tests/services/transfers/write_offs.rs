@@ -7,10 +7,11 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::Choice;
 use folkmoot_services::books::{self, Role};
+use harness::club::{HIKERS, SWIMMERS};
+use harness::site::DefaultSite;
 use serde_json::json;
 
 use super::{Party, approve, moved, record_debt};
-use crate::default_site::{DefaultSite, HIKERS, SWIMMERS};
 
 #[tokio::test]
 async fn the_second_member_learns_how_much_of_a_written_off_debt_arrived() {

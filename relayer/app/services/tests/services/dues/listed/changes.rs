@@ -5,10 +5,10 @@ use folkmoot_services::invitations::routes::PersonalLink;
 use folkmoot_services::invitations::{self, BatchView, Outcome, Usability};
 use folkmoot_services::members::mail::ChangeMail;
 use folkmoot_services::{members, personal_data};
+use harness::site::input;
 use serde_json::json;
 
 use super::Club;
-use crate::default_site::input;
 
 const TASK: &str = "Confirm changes to the list";
 

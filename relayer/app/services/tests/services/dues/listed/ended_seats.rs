@@ -8,10 +8,10 @@ use folkmoot_services::discussion::threads::{self, Assignee};
 use folkmoot_services::members::{self, Removal};
 use folkmoot_services::notices::{self, Reader};
 use folkmoot_services::permissions::Operation;
+use harness::site::{input, unix_time};
 use serde_json::json;
 
 use super::Club;
-use crate::default_site::{input, unix_time};
 use crate::officers_notices::StoredTitles;
 
 const HUGO: SeatId = SeatId(2);

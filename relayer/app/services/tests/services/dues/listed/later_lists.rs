@@ -5,10 +5,10 @@ use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::routes::PersonToReview;
 use folkmoot_services::invitations::{about_list, propose_list_of, review_list};
 use folkmoot_services::register::members::{ListKind, ListedFigures};
+use harness::site::input;
 use serde_json::{Value, json};
 
 use super::Club;
-use crate::default_site::input;
 
 impl Club {
     async fn drafts(&self, name: &str, rows: Value) -> Value {

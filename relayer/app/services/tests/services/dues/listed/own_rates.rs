@@ -6,10 +6,10 @@ use folkmoot_services::books::{self, accounts};
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::propose_list_of;
 use folkmoot_services::register::members::{ListKind, ListedFigures};
+use harness::site::input;
 use serde_json::json;
 
 use super::{Club, rate};
-use crate::default_site::input;
 
 const TASK: &str = "Choose a new member's dues";
 

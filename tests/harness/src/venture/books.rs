@@ -1,17 +1,17 @@
 //! The steps that treasurers and members take in the tests of joint books.
 
-use super::books::{form, upload};
-use super::setup::Setup;
-use super::venture::{Venture, at};
-use super::{Browser, DAY, between};
+use super::{Venture, at};
+use crate::browser::{Browser, between, form, upload};
+use crate::setup::Setup;
+use crate::world::DAY;
 
-pub(super) const PAY_SHARE: &str = "Pay in your group&#39;s share";
-pub(super) const CONFIRM: &str = "Confirm an entry in the books";
-pub(super) const PAY: &str = "Make an approved payment";
-pub(super) const RECORD: &str = "Record a payment from another group";
+pub const PAY_SHARE: &str = "Pay in your group&#39;s share";
+pub const CONFIRM: &str = "Confirm an entry in the books";
+pub const PAY: &str = "Make an approved payment";
+pub const RECORD: &str = "Record a payment from another group";
 
 /// Follows a task from the home page.
-pub(super) async fn follow<'b>(member: &'b mut Browser, task: &str) -> &'b mut Browser {
+pub async fn follow<'b>(member: &'b mut Browser, task: &str) -> &'b mut Browser {
     let link = format!("\">{task}</a>");
     let (before, _) = member
         .open("/")
@@ -25,7 +25,7 @@ pub(super) async fn follow<'b>(member: &'b mut Browser, task: &str) -> &'b mut B
 }
 
 /// Marks the first payment under To do as paid.
-pub(super) async fn pay(treasurer: &mut Browser, heading: &str) {
+pub async fn pay(treasurer: &mut Browser, heading: &str) {
     let mark = form(
         follow(treasurer, PAY).await.shows(200, heading),
         "mark-paid",
@@ -36,7 +36,7 @@ pub(super) async fn pay(treasurer: &mut Browser, heading: &str) {
         .shows(200, "Marked as paid");
 }
 
-pub(super) async fn today(treasurer: &mut Browser, group: &str) -> String {
+pub async fn today(treasurer: &mut Browser, group: &str) -> String {
     let field = between(
         &treasurer.open(&at(group, "books")).await.html,
         "name=\"date\"",
@@ -46,7 +46,7 @@ pub(super) async fn today(treasurer: &mut Browser, group: &str) -> String {
 }
 
 /// Imports a statement with one transaction from today.
-pub(super) async fn import<'b>(
+pub async fn import<'b>(
     treasurer: &'b mut Browser,
     club: &str,
     amount: &str,
@@ -64,18 +64,13 @@ pub(super) async fn import<'b>(
     treasurer
 }
 
-pub(super) async fn assert_bank_agrees(
-    treasurer: &mut Browser,
-    club: &str,
-    amount: &str,
-    balance: &str,
-) {
+pub async fn assert_bank_agrees(treasurer: &mut Browser, club: &str, amount: &str, balance: &str) {
     import(treasurer, club, amount, balance)
         .await
         .shows(200, "class=\"success\">The books agree with the bank");
 }
 
-pub(super) async fn assert_balance(member: &mut Browser, group: &str, balance: &str) {
+pub async fn assert_balance(member: &mut Browser, group: &str, balance: &str) {
     let html = &member.open(&at(group, "treasury")).await.html;
     let figure = between(html, "class=\"num", "</");
     assert_eq!(figure.split_once('>').unwrap().1, balance);
@@ -83,7 +78,7 @@ pub(super) async fn assert_balance(member: &mut Browser, group: &str, balance: &
 
 /// Checks that a page names everything, outside the part that is for verifying.
 #[track_caller]
-pub(super) fn assert_plain(browser: &Browser) {
+pub fn assert_plain(browser: &Browser) {
     let main = between(&browser.html, "<main", "</main>");
     let unfolded = main
         .split("<details")
@@ -98,14 +93,14 @@ pub(super) fn assert_plain(browser: &Browser) {
 
 impl Venture {
     /// Follows a task, sends the first form of a kind, and signs.
-    pub(super) async fn complete(&self, member: &mut Browser, task: &str, kind: &str) {
+    pub async fn complete(&self, member: &mut Browser, task: &str, kind: &str) {
         assert_plain(follow(member, task).await);
         member.send(&form(member, kind), &[]).await;
         self.club.while_polling(member.sign()).await;
     }
 
     /// Returns the venture with both shares confirmed.
-    pub(super) async fn funded() -> (Self, [Browser; 3], [Browser; 3]) {
+    pub async fn funded() -> (Self, [Browser; 3], [Browser; 3]) {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let (site, mut hikers, mut swimmers) = Box::pin(Self::running()).await;
@@ -119,26 +114,18 @@ impl Venture {
     }
 
     /// Has a club pass its newest proposal, and waits out any delay.
-    pub(super) async fn pass_in(&self, club: &str, members: &mut [Browser; 3]) {
+    pub async fn pass_in(&self, club: &str, members: &mut [Browser; 3]) {
         self.decide(club, members, "yes").await;
         self.wait(3 * DAY).await;
     }
 
-    pub(super) async fn pass_jointly(
-        &self,
-        hikers: &mut [Browser; 3],
-        swimmers: &mut [Browser; 3],
-    ) {
+    pub async fn pass_jointly(&self, hikers: &mut [Browser; 3], swimmers: &mut [Browser; 3]) {
         self.decide(&self.hikers, hikers, "yes").await;
         self.pass_in(&self.swimmers, swimmers).await;
     }
 
     /// Approves $500 for a caterer, with an invoice.
-    pub(super) async fn approve_barbecue(
-        &self,
-        hikers: &mut [Browser; 3],
-        swimmers: &mut [Browser; 3],
-    ) {
+    pub async fn approve_barbecue(&self, hikers: &mut [Browser; 3], swimmers: &mut [Browser; 3]) {
         let request = [
             ("form", "review"),
             ("title", "Barbecue"),
@@ -154,7 +141,7 @@ impl Venture {
         self.pass_jointly(hikers, swimmers).await;
     }
 
-    pub(super) async fn leave(&self, club: &str, members: &mut [Browser; 3], refund: &str) {
+    pub async fn leave(&self, club: &str, members: &mut [Browser; 3], refund: &str) {
         let page = at(club, &format!("books/leave?venture={}", self.venture));
         let preview = format!("would get back {refund}.");
         let proposer = &mut members[0];
@@ -169,14 +156,14 @@ impl Venture {
     }
 
     /// Has the treasurer record another group's payment, and the chair confirm it.
-    pub(super) async fn receive(&self, members: &mut [Browser; 3]) {
+    pub async fn receive(&self, members: &mut [Browser; 3]) {
         self.complete(&mut members[0], RECORD, "record-received")
             .await;
         self.complete(&mut members[2], CONFIRM, "confirm-entry")
             .await;
     }
 
-    pub(super) async fn record_tickets(&self, treasurer: &mut Browser, group: &str, amount: &str) {
+    pub async fn record_tickets(&self, treasurer: &mut Browser, group: &str, amount: &str) {
         let day = today(treasurer, group).await;
         let fields = [
             ("amount", amount),

@@ -7,9 +7,9 @@ use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_services::preflight::{self, Mode, Relayer};
 use folkmoot_services::seal::seal;
 use folkmoot_wallets::normalize_text_signature;
-use harness::keys::Passkey;
 
 use super::DefaultSite;
+use crate::keys::Passkey;
 
 impl DefaultSite {
     /// Seals, checks, signs and submits a message, and waits for its effects.
@@ -41,7 +41,7 @@ impl DefaultSite {
         };
         let call = execute(writer.address(), &group, &carry, Vec::new()).unwrap();
         intake.sponsor(&writer, &group, vec![call]).await.unwrap();
-        self.settle().await;
+        self.relay.settle().await.unwrap();
     }
 
     /// Also returns the group that gets the order.
@@ -119,7 +119,7 @@ impl DefaultSite {
     }
 
     async fn expect_carried(&self, id: &str) -> Result<(), Problem> {
-        self.settle().await;
+        self.relay.settle().await.unwrap();
         let receipt = self.service().receipt(id).await?;
         assert_eq!(receipt.state, ReceiptState::Carried, "{:?}", receipt.reason);
         Ok(())

@@ -1,5 +1,10 @@
 //! Two private clubs with books in dollars and no member in common, and their joint venture.
 
+pub mod books;
+mod links;
+mod oversight;
+mod partners;
+
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_group::msg::{GroupView, QueryMsg, SeatSpec, Standing};
 use folkmoot_group::wallet::Holder;
@@ -8,32 +13,36 @@ use folkmoot_presets::{Preset, Setting};
 use folkmoot_services::founding::links::ANYBODY;
 use folkmoot_services::rules::JointRule;
 use folkmoot_services::secret::random_token;
-use harness::club::{HIKERS, NewClub, SWIMMERS};
-use harness::keys::wallet_of;
-use harness::port::ReservedPort;
 use serde_json::json;
 
-use super::books::form;
-use super::setup::{Part, Parts, Setup, array};
-use super::two_sites::start_relay;
-use super::{Browser, Club, Mailbox, World, between};
+pub use self::links::{Backup, settle_sites};
+pub use self::oversight::NOT_STARTED;
+pub use self::partners::BARBECUE;
+use crate::browser::{Browser, between, form};
+use crate::club::{Club, HIKERS, NewClub, SWIMMERS};
+use crate::keys::wallet_of;
+use crate::mailbox::Mailbox;
+use crate::port::ReservedPort;
+use crate::setup::{Part, Parts, Setup, array};
+use crate::site::DefaultSite;
+use crate::world::World;
 
 /// The Hikers put in $400 and hold the account, and the Swimmers put in $200.
-pub(super) const TERMS: [(&str, &str); 4] = [
+pub const TERMS: [(&str, &str); 4] = [
     ("name", "Summer Committee"),
     ("share", "400"),
     ("partner-1", "Swimmers"),
     ("share-1", "200"),
 ];
 
-pub(super) struct Venture {
-    pub(super) club: Club,
-    pub(super) hikers: String,
-    pub(super) swimmers: String,
+pub struct Venture {
+    pub club: Club,
+    pub hikers: String,
+    pub swimmers: String,
     /// Empty until the venture exists.
-    pub(super) venture: String,
+    pub venture: String,
     /// A restart keeps the site's address.
-    port: ReservedPort,
+    port: Option<ReservedPort>,
 }
 
 impl Parts for Venture {
@@ -62,17 +71,17 @@ impl Parts for (Venture, [Browser; 3], [Browser; 3]) {
 }
 
 /// The paths of a plan's page and of its partners' links.
-pub(super) struct Planned {
-    pub(super) page: String,
-    pub(super) links: Vec<String>,
+pub struct Planned {
+    pub page: String,
+    pub links: Vec<String>,
 }
 
-pub(super) fn at(group: &str, page: &str) -> String {
+pub fn at(group: &str, page: &str) -> String {
     format!("/groups/{group}/{page}")
 }
 
 impl Planned {
-    pub(super) fn shown_to(browser: &mut Browser) -> Self {
+    pub fn shown_to(browser: &mut Browser) -> Self {
         let html = &browser.shows(200, "shown only once").html;
         let secrets = html
             .split("/partner/")
@@ -86,29 +95,29 @@ impl Planned {
 }
 
 impl Venture {
-    pub(super) fn into_part(self, browsers: Vec<Browser>) -> Part {
+    pub fn into_part(self, browsers: Vec<Browser>) -> Part {
         Part {
             club: self.club,
-            port: Some(self.port),
+            port: self.port,
             groups: vec![self.hikers, self.swimmers, self.venture],
             browsers,
         }
     }
 
-    pub(super) fn from_part(part: Part) -> (Self, Vec<Browser>) {
+    pub fn from_part(part: Part) -> (Self, Vec<Browser>) {
         let [hikers, swimmers, venture] = array(part.groups);
         let site = Self {
             club: part.club,
             hikers,
             swimmers,
             venture,
-            port: part.port.unwrap(),
+            port: part.port,
         };
         (site, part.browsers)
     }
 
     /// Returns the site with the Hikers' and the Swimmers' members, before they have a venture.
-    pub(super) async fn clubs() -> (Self, [Browser; 3], [Browser; 3]) {
+    pub async fn clubs() -> (Self, [Browser; 3], [Browser; 3]) {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
@@ -123,7 +132,7 @@ impl Venture {
 
     /// Like `clubs`, after both have agreed to [`TERMS`]. Each club's first member represents it. No share has been
     /// transferred.
-    pub(super) async fn running() -> (Self, [Browser; 3], [Browser; 3]) {
+    pub async fn running() -> (Self, [Browser; 3], [Browser; 3]) {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let (mut site, mut hikers, mut swimmers) = Self::clubs().await;
@@ -133,11 +142,7 @@ impl Venture {
         SETUP.copy(build).await
     }
 
-    pub(super) async fn agree_on_terms(
-        &mut self,
-        hikers: &mut [Browser],
-        swimmers: &mut [Browser],
-    ) {
+    pub async fn agree_on_terms(&mut self, hikers: &mut [Browser], swimmers: &mut [Browser]) {
         let plan = self.plan(&mut hikers[0], &self.hikers, &TERMS).await;
         self.agree(&mut swimmers[0], &plan.links[0]).await;
         self.agree(&mut hikers[0], &plan.page).await;
@@ -146,7 +151,7 @@ impl Venture {
         self.venture = Self::started(&mut hikers[0], &plan).await;
     }
 
-    pub(super) async fn empty(founders: Vec<String>) -> Self {
+    pub async fn empty(founders: Vec<String>) -> Self {
         let setup = Setup::named(format!("empty site for {founders:?}"));
         let build = async move || {
             Self::in_world(World::with(&["founder", "carrier"]).await, founders).await
@@ -154,7 +159,7 @@ impl Venture {
         setup.copy(build).await
     }
 
-    pub(super) async fn in_world(world: World, founders: Vec<String>) -> Self {
+    pub async fn in_world(world: World, founders: Vec<String>) -> Self {
         let port = ReservedPort::any();
         let mailbox = Mailbox::open();
         let site = Site {
@@ -169,37 +174,35 @@ impl Venture {
             postgres: faults::new_postgres_database().await.map(Secret),
             ..world.config("relay.db")
         };
-        let relay = start_relay(&world, &config, "").await;
-        let club = Club {
-            world,
-            relay,
-            group: String::new(),
-            config,
-            mailbox,
-        };
-        club.settles().await;
+        let site = DefaultSite::serving("", world, config, mailbox).await;
+        site.settles().await;
         Self {
-            club,
-            hikers: String::new(),
-            swimmers: String::new(),
-            venture: String::new(),
-            port,
+            port: Some(port),
+            ..Self::of(site, Default::default())
         }
     }
 
-    pub(super) async fn signed_in(&self, name: &'static str) -> Browser {
+    /// Takes the addresses of the Hikers, the Swimmers and their venture.
+    pub fn of(site: DefaultSite, [hikers, swimmers, venture]: [String; 3]) -> Self {
+        let group = String::new();
+        Self {
+            club: Club { site, group },
+            hikers,
+            swimmers,
+            venture,
+            port: None,
+        }
+    }
+
+    pub async fn signed_in(&self, name: &'static str) -> Browser {
         let mut browser = Browser::of(&self.club.relay, name).await;
         browser.sign_in("/my-data").await;
         browser
     }
 
-    /// Founds the [usual club](harness::club), with $1,000 in its books. Its first member invites the others by email,
+    /// Founds the [usual club](crate::club), with $1,000 in its books. Its first member invites the others by email,
     /// which also subscribes them to its mail.
-    pub(super) async fn add_club(
-        &self,
-        name: &str,
-        people: [&'static str; 3],
-    ) -> (String, [Browser; 3]) {
+    pub async fn add_club(&self, name: &str, people: [&'static str; 3]) -> (String, [Browser; 3]) {
         let (group, mut members) = self.gather(&NewClub::new(name, &people), &people).await;
         self.confirm_officers(&group, &mut members).await;
         self.fund(&group, &mut members).await;
@@ -207,11 +210,7 @@ impl Venture {
     }
 
     /// Has the first person create a club, and the others join in order.
-    pub(super) async fn gather(
-        &self,
-        club: &NewClub,
-        people: &[&'static str],
-    ) -> (String, Vec<Browser>) {
+    pub async fn gather(&self, club: &NewClub, people: &[&'static str]) -> (String, Vec<Browser>) {
         let mut founder = self.signed_in(people[0]).await;
         let group = self.club.create(club, &mut founder).await;
         let mut members = Box::pin(self.club.invite(&mut founder, &group, &people[1..])).await;
@@ -219,12 +218,12 @@ impl Venture {
         (group, members)
     }
 
-    pub(super) async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
+    pub async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
         Box::pin(self.club.confirm_officers(group, members)).await;
     }
 
     /// Founds the usual club from a list of its members' keys. `changes` give its name, and replace other answers.
-    pub(super) async fn found(
+    pub async fn found(
         &self,
         wizard: &str,
         changes: &[(&str, &str)],
@@ -237,7 +236,7 @@ impl Venture {
     }
 
     /// Creates a group through the REST API, with only its preset's roles and rules, and no officers.
-    pub(super) async fn found_plain_group(
+    pub async fn found_plain_group(
         &self,
         name: &str,
         preset: &str,
@@ -285,7 +284,7 @@ impl Venture {
         (group, array(members))
     }
 
-    pub(super) async fn fund(&self, group: &str, members: &mut [Browser]) {
+    pub async fn fund(&self, group: &str, members: &mut [Browser]) {
         let books = at(group, "books");
         let income = [
             ("amount", "1000"),
@@ -298,7 +297,7 @@ impl Venture {
         self.act(&mut members[1], &books, &confirm, &[]).await;
     }
 
-    pub(super) async fn resign(&self, officer: &mut Browser, group: &str, role: &str) {
+    pub async fn resign(&self, officer: &mut Browser, group: &str, role: &str) {
         self.act(
             officer,
             &at(group, "do/resign"),
@@ -308,18 +307,13 @@ impl Venture {
         .await;
     }
 
-    pub(super) async fn plan(
-        &self,
-        member: &mut Browser,
-        group: &str,
-        terms: &[(&str, &str)],
-    ) -> Planned {
+    pub async fn plan(&self, member: &mut Browser, group: &str, terms: &[(&str, &str)]) -> Planned {
         member.open(&format!("/ventures/new?group={group}")).await;
         Planned::shown_to(member.send("terms", terms).await)
     }
 
     /// Presses the main button of a link's page or a plan's page.
-    pub(super) async fn press_agree(&self, member: &mut Browser, path: &str) {
+    pub async fn press_agree(&self, member: &mut Browser, path: &str) {
         let id = form(member.open(path).await.shows(200, "form-agree"), "agree");
         self.club
             .while_polling(member.send(
@@ -330,7 +324,7 @@ impl Venture {
     }
 
     /// Like [`Self::press_agree`], and signs the proposal if one follows.
-    pub(super) async fn agree(&self, member: &mut Browser, path: &str) {
+    pub async fn agree(&self, member: &mut Browser, path: &str) {
         self.press_agree(member, path).await;
         if member.shows(200, "").path.starts_with("/sign/") {
             self.club.while_polling(member.sign()).await.shows(200, "");
@@ -338,7 +332,7 @@ impl Venture {
     }
 
     /// Checks that a plan's venture has started, and returns its address.
-    pub(super) async fn started(member: &mut Browser, plan: &Planned) -> String {
+    pub async fn started(member: &mut Browser, plan: &Planned) -> String {
         member
             .open(&plan.page)
             .await
@@ -347,7 +341,7 @@ impl Venture {
     }
 
     /// Sends a form, and signs what it prepares.
-    pub(super) async fn act(
+    pub async fn act(
         &self,
         browser: &mut Browser,
         path: &str,
@@ -369,7 +363,7 @@ impl Venture {
     }
 
     /// Has these members vote on their group's newest proposal while it is open, and returns its path.
-    pub(super) async fn decide(&self, group: &str, voters: &mut [Browser], choice: &str) -> String {
+    pub async fn decide(&self, group: &str, voters: &mut [Browser], choice: &str) -> String {
         self.wait(1).await;
         let path = at(
             group,
@@ -393,12 +387,12 @@ impl Venture {
         path
     }
 
-    pub(super) async fn view(&self, group: &str) -> GroupView {
+    pub async fn view(&self, group: &str) -> GroupView {
         let client = &self.club.world.client;
         client.smart(group, &QueryMsg::Group {}).await.unwrap()
     }
 
-    pub(super) async fn wait(&self, seconds: u64) {
+    pub async fn wait(&self, seconds: u64) {
         self.club.world.advance(seconds).await;
         self.club.settles().await;
     }

@@ -2,14 +2,14 @@
 
 use folkmoot_services::founding::links::ANYBODY;
 
-use super::Browser;
-use super::venture::{Venture, at};
+use super::{Venture, at};
+use crate::browser::Browser;
 
-pub(super) const BARBECUE: [(&str, &str); 2] = [("title", "A barbecue"), ("text", "By the lake")];
+pub const BARBECUE: [(&str, &str); 2] = [("title", "A barbecue"), ("text", "By the lake")];
 
 impl Venture {
     /// Forms the venture without shares. The Swimmers give one other answer when they found their club.
-    pub(super) async fn with_swimmers(answer: (&str, &str)) -> (Self, [Browser; 3], [Browser; 3]) {
+    pub async fn with_swimmers(answer: (&str, &str)) -> (Self, [Browser; 3], [Browser; 3]) {
         let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
         let (address, mut hikers) = site
             .found(
@@ -37,7 +37,7 @@ impl Venture {
     }
 
     /// Returns the path of a group's newest proposal.
-    pub(super) async fn newest(&self, group: &str) -> String {
+    pub async fn newest(&self, group: &str) -> String {
         self.wait(1).await;
         at(
             group,
@@ -46,7 +46,7 @@ impl Venture {
     }
 
     /// Proposes through the form of this kind, and returns the path of the group's newest proposal.
-    pub(super) async fn submit(
+    pub async fn submit(
         &self,
         member: &mut Browser,
         group: &str,
@@ -64,13 +64,13 @@ impl Venture {
     }
 
     /// Has both clubs vote yes on their newest proposals.
-    pub(super) async fn both_agree(&self, hikers: &mut [Browser], swimmers: &mut [Browser]) {
+    pub async fn both_agree(&self, hikers: &mut [Browser], swimmers: &mut [Browser]) {
         self.decide(&self.hikers, hikers, "yes").await;
         self.decide(&self.swimmers, swimmers, "yes").await;
     }
 
     /// Forms the Lake League of the venture and the Rowers. Returns its address, the Rowers' address and their members.
-    pub(super) async fn federate(
+    pub async fn federate(
         &self,
         hikers: &mut [Browser],
         swimmers: &mut [Browser],
@@ -85,7 +85,7 @@ impl Venture {
         (Self::started(&mut rowers[0], &plan).await, club, rowers)
     }
 
-    pub(super) async fn swimmers_leave(&self, swimmers: &mut [Browser]) {
+    pub async fn swimmers_leave(&self, swimmers: &mut [Browser]) {
         let fields = [("title", "Time to go"), ("group", &self.venture)];
         self.submit(&mut swimmers[0], &self.swimmers, "leave-group", &fields)
             .await;

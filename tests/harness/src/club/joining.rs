@@ -1,19 +1,18 @@
-//! Runs the steps of `harness::club` on a site whose clock is stopped, and reads its members' mail.
+//! Runs the steps that found a club on a site whose clock is stopped.
 
-use harness::club::{NewClub, confirm_officers, join, mail_invitations};
-pub(super) use harness::club::{email_of, link_in};
-
-use super::outbox::eventually;
-use super::{Browser, Club, between};
+use super::{Club, NewClub, confirm_officers, join, link_in, mail_invitations};
+use crate::browser::Browser;
+use crate::site::mail::is_for;
+use crate::wait::wait_for;
 
 impl Club {
     /// Has a signed-in founder send the wizard, and returns the new group's address.
-    pub(super) async fn create(&self, club: &NewClub, founder: &mut Browser) -> String {
+    pub async fn create(&self, club: &NewClub, founder: &mut Browser) -> String {
         self.while_polling(Box::pin(club.create(founder))).await
     }
 
     /// Has each of these members confirm every officer who still needs it.
-    pub(super) async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
+    pub async fn confirm_officers(&self, group: &str, members: &mut [Browser]) {
         for member in members {
             self.while_polling(Box::pin(confirm_officers(member, group)))
                 .await;
@@ -23,7 +22,7 @@ impl Club {
     }
 
     /// Has the founder mail a new group's invitations, and these people join in this order.
-    pub(super) async fn invite(
+    pub async fn invite(
         &self,
         founder: &mut Browser,
         group: &str,
@@ -33,7 +32,7 @@ impl Club {
     }
 
     /// Like [`Self::invite`], for any batch and its inviter.
-    pub(super) async fn invite_batch(
+    pub async fn invite_batch(
         &self,
         founder: &mut Browser,
         group: &str,
@@ -52,7 +51,7 @@ impl Club {
         // A member is subscribed only if the site has recorded that the link was mailed.
         let batch = format!("/api/v1/groups/{group}/invitations/{batch}");
         let is_recorded = async || founder.api_get(&batch).await.1["counts"]["sending"] == 0;
-        eventually("the mailing to end", is_recorded).await;
+        wait_for("the mailing to end", is_recorded).await;
         let mut members = Vec::new();
         for name in people {
             let mail = invitations.iter().find(|mail| is_for(mail, name)).unwrap();
@@ -68,7 +67,7 @@ impl Club {
     }
 
     /// Signs in, and sends what `assets/join.js` would.
-    pub(super) async fn try_to_join(&self, group: &str, link: &str, name: &'static str) -> Browser {
+    pub async fn try_to_join(&self, group: &str, link: &str, name: &'static str) -> Browser {
         let mut browser = Browser::of(&self.relay, name).await;
         browser.sign_in("/my-data").await;
         let chain_id = self.world.client.chain_id();
@@ -76,22 +75,4 @@ impl Club {
             .await;
         browser
     }
-
-    /// Sends the mail that is due, and returns the text of all that went to one person.
-    pub(super) async fn mail_for(&self, name: &str) -> String {
-        let mut mails = self.mail().await;
-        mails.retain(|mail| is_for(mail, name));
-        mails.concat()
-    }
-
-    /// Like [`Self::mail_for`], and then waits for the next summary.
-    pub(super) async fn news_for(&self, name: &str) -> String {
-        let mut mails = self.mail_by_morning().await;
-        mails.retain(|mail| is_for(mail, name));
-        mails.concat()
-    }
-}
-
-fn is_for(mail: &str, name: &str) -> bool {
-    between(mail, "To: ", "\n").contains(&email_of(name))
 }

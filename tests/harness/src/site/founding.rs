@@ -13,13 +13,13 @@ use folkmoot_services::rules::{JointRule, Rulebook};
 use folkmoot_services::subscriptions::mail::subscribe_invitee;
 use folkmoot_wallets::InvitationKey;
 use folkmoot_words::TimeZone;
-use harness::club::{NewClub, email_of};
-use harness::keys::Passkey;
 
 use super::DefaultSite;
+use crate::club::{NewClub, email_of};
+use crate::keys::Passkey;
 
 impl DefaultSite {
-    /// Founds the [usual club](harness::club) with empty books, and returns its address. Its people join in order, are
+    /// Founds the [usual club](crate::club) with empty books, and returns its address. Its people join in order, are
     /// subscribed to its mail, and confirm its officers.
     pub async fn add_club(&self, name: &str, people: &[&str]) -> String {
         self.found(&NewClub::new(name, people), people.len()).await
@@ -56,7 +56,7 @@ impl DefaultSite {
         let created = visit
             .create_group(&sealed.unwrap(), &Permission::Standing)
             .await;
-        self.settle().await;
+        self.relay.settle().await.unwrap();
         created.unwrap().address
     }
 
@@ -110,7 +110,7 @@ impl DefaultSite {
         let group = opened.group.address();
         let claiming = self.host().intake.claim_invitation(group, claim);
         Box::pin(claiming).await.unwrap();
-        self.settle().await;
+        self.relay.settle().await.unwrap();
         opened.finish().await.unwrap();
         subscribe_invitee(cx, &link.email, group).await.unwrap();
     }

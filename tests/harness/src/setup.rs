@@ -10,29 +10,31 @@ use std::time::Duration;
 use folkmoot_daemon::config::{Config, Secret, Site};
 use folkmoot_mail::Mail;
 use futures::future::LocalBoxFuture;
-use harness::port::ReservedPort;
-use harness::world::SavedWorld;
 use sqlx::{AnyConnection, Connection};
 use tokio::sync::{OnceCell, oneshot};
 
-use super::outbox::eventually;
-use super::two_sites::{settle_clubs, start_relay};
-use super::{Browser, Club, Mailbox};
+use crate::browser::Browser;
+use crate::club::Club;
+use crate::mailbox::Mailbox;
+use crate::port::ReservedPort;
+use crate::site::{DefaultSite, settle_linked};
+use crate::wait::wait_for;
+use crate::world::SavedWorld;
 
 /// In bytes. A debug build needs much stack for long `async` functions.
 const STACK_SIZE: usize = 16 * 1024 * 1024;
 
 /// One site of a set-up.
-pub(super) struct Part {
-    pub(super) club: Club,
-    pub(super) port: Option<ReservedPort>,
+pub struct Part {
+    pub club: Club,
+    pub port: Option<ReservedPort>,
     /// The addresses that the tests need.
-    pub(super) groups: Vec<String>,
-    pub(super) browsers: Vec<Browser>,
+    pub groups: Vec<String>,
+    pub browsers: Vec<Browser>,
 }
 
 /// The result of a set-up, which can be taken apart and assembled again.
-pub(super) trait Parts: 'static {
+pub trait Parts: 'static {
     fn into_parts(self) -> Vec<Part>;
     fn from_parts(parts: Vec<Part>) -> Self;
 }
@@ -55,20 +57,74 @@ impl Parts for Club {
     }
 }
 
+/// A site whose operations a test calls directly, and the addresses of its groups.
+impl<const N: usize> Parts for (DefaultSite, [String; N]) {
+    fn into_parts(self) -> Vec<Part> {
+        let ((site, groups), group) = (self, String::new());
+        let mut parts = Club { site, group }.into_parts();
+        parts[0].groups = groups.into();
+        parts
+    }
+
+    fn from_parts(mut parts: Vec<Part>) -> Self {
+        let groups = array(std::mem::take(&mut parts[0].groups));
+        let site = Club::from_parts(parts).site;
+        site.follow_new_groups();
+        (site, groups)
+    }
+}
+
+/// Adds three members of the first site.
+impl<T: Parts> Parts for (T, [Browser; 3]) {
+    fn into_parts(self) -> Vec<Part> {
+        let mut parts = self.0.into_parts();
+        parts[0].browsers.extend(self.1);
+        parts
+    }
+
+    fn from_parts(mut parts: Vec<Part>) -> Self {
+        let members = parts[0].take_members();
+        (T::from_parts(parts), members)
+    }
+}
+
+/// Adds three members of each of two sites.
+impl<T: Parts> Parts for (T, ([Browser; 3], [Browser; 3])) {
+    fn into_parts(self) -> Vec<Part> {
+        let (sites, (first, second)) = self;
+        let mut parts = sites.into_parts();
+        parts[0].browsers.extend(first);
+        parts[1].browsers.extend(second);
+        parts
+    }
+
+    fn from_parts(mut parts: Vec<Part>) -> Self {
+        let members = (parts[0].take_members(), parts[1].take_members());
+        (T::from_parts(parts), members)
+    }
+}
+
+impl Part {
+    fn take_members(&mut self) -> [Browser; 3] {
+        array(self.browsers.split_off(self.browsers.len() - 3))
+    }
+}
+
 /// Converts a list whose length is known.
-pub(super) fn array<T, const N: usize>(items: Vec<T>) -> [T; N] {
+pub fn array<T, const N: usize>(items: Vec<T>) -> [T; N] {
     items.try_into().ok().unwrap()
 }
 
-pub(super) struct Setup(OnceCell<Vec<SavedPart>>);
+#[derive(Default)]
+pub struct Setup(OnceCell<Vec<SavedPart>>);
 
 impl Setup {
-    pub(super) const fn new() -> Self {
+    pub const fn new() -> Self {
         Self(OnceCell::const_new())
     }
 
     /// Returns the one set-up with this name. Use it if the result depends on arguments, and put them all in the name.
-    pub(super) fn named(name: String) -> &'static Self {
+    pub fn named(name: String) -> &'static Self {
         static ALL: Mutex<BTreeMap<String, &Setup>> = Mutex::new(BTreeMap::new());
         let mut all = ALL.lock().unwrap();
         all.entry(name)
@@ -76,7 +132,7 @@ impl Setup {
     }
 
     /// Returns a copy of the result of `build`.
-    pub(super) fn copy<T: Parts, F: Future<Output = T> + 'static>(
+    pub fn copy<T: Parts, F: Future<Output = T> + 'static>(
         &'static self,
         build: impl FnOnce() -> F + Send + 'static,
     ) -> LocalBoxFuture<'static, T> {
@@ -92,9 +148,8 @@ type Builder = Box<dyn FnOnce() -> LocalBoxFuture<'static, Vec<Part>> + Send>;
 
 struct SavedPart {
     world: SavedWorld,
-    site: Site,
-    /// The database from which each copy starts, if the set-up uses PostgreSQL.
-    postgres: Option<Secret>,
+    /// The original's settings. Each copy starts from its PostgreSQL database, if it has one.
+    config: Config,
     /// The original's address, which its partners have stored.
     url: String,
     club_group: String,
@@ -117,24 +172,23 @@ async fn build_and_save(build: Builder) -> Vec<SavedPart> {
 }
 
 async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
-    let clubs: Vec<_> = parts.iter().map(|part| &part.club).collect();
-    for club in &clubs {
-        wait_for_pairings(club, &clubs).await;
+    let sites: Vec<_> = parts.iter().map(|part| &part.club.site).collect();
+    for site in &sites {
+        wait_for_pairings(site, &sites).await;
     }
     let mut saved = Vec::new();
     // The sites that still run may call those that have stopped.
     let mut ports = Vec::new();
     for part in parts {
-        let club = part.club;
-        let url = club.relay.site().unwrap().url().to_owned();
+        let Club { site, group } = part.club;
+        let url = site.host().url().to_owned();
         ports.push(part.port);
-        club.relay.stop().await.unwrap();
+        site.relay.stop().await.unwrap();
         saved.push(SavedPart {
-            world: club.world.save().await,
-            site: club.config.pages.unwrap(),
-            postgres: club.config.postgres,
+            world: site.world.save().await,
+            config: site.config,
             url,
-            club_group: club.group,
+            club_group: group,
             groups: part.groups,
             browsers: part.browsers,
         });
@@ -144,9 +198,9 @@ async fn save(parts: Vec<Part>) -> Vec<SavedPart> {
 
 /// A copy with an unfinished pairing would call the original's address. A pairing's next step is due once time has
 /// passed on `all` the sites.
-async fn wait_for_pairings(club: &Club, all: &[&Club]) {
-    let file = club.config.database.with_extension("pages.sqlite");
-    let mut db = connect(&club.config, &file).await;
+async fn wait_for_pairings(site: &DefaultSite, all: &[&DefaultSite]) {
+    let file = site.config.database.with_extension("pages.sqlite");
+    let mut db = connect(&site.config, &file).await;
     let have_ended = async || {
         let query = "SELECT count(*) FROM venture_pairings WHERE calls_until > 0";
         let count: i64 = sqlx::query_scalar(query).fetch_one(&mut db).await.unwrap();
@@ -157,7 +211,7 @@ async fn wait_for_pairings(club: &Club, all: &[&Club]) {
         }
         count == 0
     };
-    eventually("the pairings to end", have_ended).await;
+    wait_for("the pairings to end", have_ended).await;
     db.close().await.unwrap();
 }
 
@@ -175,7 +229,15 @@ async fn start(saved: &[SavedPart]) -> Vec<Part> {
     match parts.as_slice() {
         [only] => only.club.settles().await,
         linked => {
-            drop(settle_clubs(&linked.iter().map(|part| &part.club).collect::<Vec<_>>()).await);
+            drop(
+                settle_linked(
+                    &linked
+                        .iter()
+                        .map(|part| &part.club.site)
+                        .collect::<Vec<_>>(),
+                )
+                .await,
+            );
         }
     }
     parts
@@ -188,36 +250,35 @@ impl SavedPart {
         let mailbox = Mailbox::open();
         let site = Site {
             mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
-            ..self.site.clone()
+            ..self.config.pages.clone().unwrap()
         };
-        let postgres = match &self.postgres {
+        let postgres = match &self.config.postgres {
             Some(Secret(original)) => Some(Secret(faults::copy_postgres_database(original).await)),
             None => None,
         };
-        let config = Config {
+        let mut config = Config {
             postgres,
+            limits: self.config.limits.clone(),
             pages: Some(site),
             listen: port.address(),
             ..world.config("relay.db")
         };
+        config.peers.own.clone_from(&self.config.peers.own);
         for (old_url, new_url) in moves {
             if *old_url != self.url {
                 move_partner(&config, old_url, new_url).await;
             }
         }
-        let relay = start_relay(&world, &config, &self.club_group).await;
+        let group = self.club_group.clone();
+        let site = DefaultSite::serving(&group, world, config, mailbox).await;
         let browsers = self.browsers.iter();
         Part {
-            browsers: browsers.map(|browser| browser.copy_for(&relay)).collect(),
+            browsers: browsers
+                .map(|browser| browser.copy_for(&site.relay))
+                .collect(),
             groups: self.groups.clone(),
             port: Some(port),
-            club: Club {
-                world,
-                relay,
-                group: self.club_group.clone(),
-                config,
-                mailbox,
-            },
+            club: Club { site, group },
         }
     }
 }

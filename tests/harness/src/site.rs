@@ -5,37 +5,38 @@
 //!
 //! The time starts on 1 January 2026, and each block adds a second. [`DefaultSite::wait`] and [`DefaultSite::wait_until`]
 //! move it for the contracts and the operations together. The relayer's timers are stopped, so it never retries a failed job,
-//! and sends mail only when a test calls `send_mail`.
+//! and sends mail only when a test calls [`DefaultSite::mail`].
 
-mod clock;
 mod founding;
+mod linked;
+pub(crate) mod mail;
 mod money;
-mod setup;
 mod signing;
+mod visit;
+mod waiting;
 
 use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_daemon::config::{self, Config};
-use folkmoot_daemon::relay::{Environment, Relay, start};
+use folkmoot_daemon::config::{self, Config, Secret};
+use folkmoot_daemon::relay::Relay;
 use folkmoot_mail::Mail;
 use folkmoot_runtime::Site;
-use harness::club::NewClub;
-pub use harness::club::{HIKERS, SWIMMERS};
-use harness::keys::Passkey;
-use harness::mailbox::Mailbox;
-use harness::world::World;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use self::clock::ClockWithOutages;
-pub use self::setup::Setup;
-use crate::site::Visit;
+pub(crate) use self::linked::carrier;
+pub use self::linked::{heights, settle_linked, start_relay};
+pub use self::visit::Visit;
+use crate::club::{HIKERS, NewClub};
+use crate::keys::Passkey;
+use crate::mailbox::Mailbox;
+use crate::setup::Setup;
+use crate::world::World;
 
 pub struct DefaultSite {
     pub relay: Relay,
-    pub clock: Arc<ClockWithOutages>,
     pub world: World,
     pub config: Config,
     pub mailbox: Mailbox,
@@ -78,23 +79,41 @@ impl DefaultSite {
     }
 
     pub async fn start(world: World, config: Config, mailbox: Mailbox) -> Self {
-        let clock = Arc::new(ClockWithOutages::new(Arc::clone(&world.clock)));
-        let starting = start(
-            &config,
-            World::signers(&[]),
-            Environment::new(clock.clone()),
-        );
-        let relay = starting.await.unwrap();
-        relay.settle().await.unwrap();
-        let (site, stop) = (Arc::clone(relay.site().unwrap()), relay.stopper());
-        tokio::spawn(async move { stop.run_until_cancelled(index_new_groups(&site)).await });
+        let site = Self::serving("", world, config, mailbox).await;
+        site.relay.settle().await.unwrap();
+        site.follow_new_groups();
+        site
+    }
+
+    /// Starts a site that leaves all waiting to the test. `club` is as in [`start_relay`].
+    pub(crate) async fn serving(
+        club: &str,
+        world: World,
+        config: Config,
+        mailbox: Mailbox,
+    ) -> Self {
         Self {
-            relay,
-            clock,
+            relay: start_relay(&world, &config, club).await,
             world,
             config,
             mailbox,
         }
+    }
+
+    /// Stops the site, runs `meanwhile`, and starts the site again. A step that creates a group then needs
+    /// [`Self::while_polling`].
+    pub async fn restarted(mut self, meanwhile: impl AsyncFnOnce(&World, &mut Config)) -> Self {
+        self.relay.stop().await.unwrap();
+        meanwhile(&self.world, &mut self.config).await;
+        self.relay = start_relay(&self.world, &self.config, "").await;
+        self.settles().await;
+        self
+    }
+
+    /// Lets a test call the operations that create a group without [`Self::while_polling`].
+    pub(crate) fn follow_new_groups(&self) {
+        let (site, stop) = (Arc::clone(self.relay.site().unwrap()), self.relay.stopper());
+        tokio::spawn(async move { stop.run_until_cancelled(index_new_groups(&site)).await });
     }
 
     /// Returns the site's runtime, which the operations on ventures take too.
@@ -105,7 +124,7 @@ impl DefaultSite {
     /// Returns a site with a club of the [`HIKERS`], and the club's address. Hana is its treasurer and secretary, and Hedy
     /// its chair.
     pub async fn with_club() -> (Self, String) {
-        static SETUP: Setup<1> = Setup::new();
+        static SETUP: Setup = Setup::new();
         let build = async || {
             let site = Self::empty().await;
             let club = site.add_club("Hikers", &HIKERS).await;
@@ -128,20 +147,30 @@ impl DefaultSite {
         Visit::of(self.relay.site().unwrap(), Some(&Passkey::of(name).key())).await
     }
 
-    /// Lets time pass, and has the engine do everything that is then due.
-    pub async fn wait(&self, seconds: u64) {
-        self.world.advance(seconds).await;
-        self.settle().await;
+    /// Returns whether the web app still has `text`: anywhere in SQLite's files, or in a row of PostgreSQL.
+    pub async fn stores(&self, text: &str) -> bool {
+        let Some(Secret(url)) = &self.config.postgres else {
+            return self.world.has_on_disk(text);
+        };
+        let query = sqlx::query_scalar(
+            "SELECT count(*) > 0 FROM (SELECT t::text FROM posts t UNION ALL SELECT t::text FROM subscriptions t \
+             UNION ALL SELECT t::text FROM private_texts t UNION ALL SELECT t::text FROM invitees t UNION ALL SELECT body FROM unread_items \
+             UNION ALL SELECT t::text FROM link_evidence t \
+             UNION ALL SELECT t::text FROM bank_details t UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
+        );
+        let db = sqlx::PgPool::connect(url).await.unwrap();
+        query.bind(text).fetch_one(&db).await.unwrap()
     }
 
-    async fn settle(&self) {
-        self.relay.settle().await.unwrap();
-    }
-
-    /// Like [`Self::wait`], up to a time such as `2026-03-01T00:00Z`.
-    pub async fn wait_until(&self, time: &str) {
-        let seconds = unix_time(time).checked_sub(self.world.now().await);
-        self.wait(seconds.expect("that time has passed")).await;
+    /// Changes the web app's database, as an earlier release would have.
+    pub async fn writes(&self, statement: &'static str) {
+        let file = self.config.database.with_extension("pages.sqlite");
+        let url = match &self.config.postgres {
+            Some(Secret(url)) => url.clone(),
+            None => format!("sqlite://{}", file.display()),
+        };
+        let db = sqlx::AnyPool::connect(&url).await.unwrap();
+        sqlx::query(statement).execute(&db).await.unwrap();
     }
 }
 

@@ -16,7 +16,7 @@ use test_support::program;
 
 use crate::common::{Failure, binary, say};
 use crate::group_size::bulk::{Bulk, now};
-pub use crate::group_size::default_site::Club;
+pub use crate::group_size::default_site::Population;
 use crate::group_size::mail_round::Marker;
 use crate::group_size::report::percentile;
 use crate::group_size::site::{Site, Usage};
@@ -79,7 +79,7 @@ pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
 }
 
 /// Subscribes all members of a running site's groups, and waits until a round has checked them.
-pub async fn subscribe(site: &Site, clubs: &[Club]) -> Result<(), Failure> {
+pub async fn subscribe(site: &Site, clubs: &[Population]) -> Result<(), Failure> {
     for club in clubs {
         default_site::subscribe(&site.database(), club, now()?).await?;
     }
@@ -111,7 +111,7 @@ impl Run {
         bulk.found_with_wallets(&template, wallets).await?;
         let proposal = bulk.propose(vec![Vec::new()], 0).await?;
         default_site::add_officers_and_dues(&site, &mut bulk).await?;
-        let club = Club::of(&bulk, &[proposal]);
+        let club = Population::of(&bulk, &[proposal]);
         let database = site.database();
         drop(bulk);
         tokio::task::spawn_blocking(move || site.stop()).await?;

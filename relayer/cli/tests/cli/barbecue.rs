@@ -7,7 +7,7 @@ mod oversight;
 use harness::server::Addresses;
 use serde_json::json;
 
-use self::clubs::{Club, Terminal, text};
+use self::clubs::{Terminal, TerminalClub, text};
 use super::harness::{Daemon, Net, assert_has};
 use super::relay;
 use super::serve::site::Site;
@@ -36,8 +36,8 @@ fn funders_start_oversight_on_the_default_site() {
     let site = Site::start();
     let terminal = terminal_for(&site);
     let link = || text(&site.run(&NEW_LINK).json()["link"]);
-    let funders = Club::found(&terminal, &link(), "Funders", &["fay", "fin"]);
-    let team = Club::found(&terminal, &link(), "Gardeners", &["gus", "gil"]);
+    let funders = TerminalClub::found(&terminal, &link(), "Funders", &["fay", "fin"]);
+    let team = TerminalClub::found(&terminal, &link(), "Gardeners", &["gus", "gil"]);
     oversight::start(&funders, &team);
 }
 
@@ -46,7 +46,7 @@ fn a_club_moves_cancels_and_records_meetings_on_the_default_site() {
     let site = Site::start();
     let terminal = terminal_for(&site);
     let link = text(&site.run(&NEW_LINK).json()["link"]);
-    let club = Club::found(&terminal, &link, "Gardeners", &["gus", "gil"]);
+    let club = TerminalClub::found(&terminal, &link, "Gardeners", &["gus", "gil"]);
     meeting::move_and_cancel(&club);
     meeting::enter_afterwards(&club);
 }
@@ -90,19 +90,19 @@ pub fn start_relayer(net: &Net) -> (Daemon, Terminal) {
 }
 
 fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
-    let hikers = Club::found(
+    let hikers = TerminalClub::found(
         terminal,
         &new_link(),
         "Hikers",
         &["hana", "hugo", "hedy", "hal", "hope", "huw"],
     );
-    let swimmers = Club::found(
+    let swimmers = TerminalClub::found(
         terminal,
         &new_link(),
         "Swim Buddies",
         &["sam", "sue", "sol", "sid"],
     );
-    let rowers = Club::found(terminal, &new_link(), "Rowers", &["ria", "rob"]);
+    let rowers = TerminalClub::found(terminal, &new_link(), "Rowers", &["ria", "rob"]);
     for club in [&hikers, &swimmers] {
         club.json("books record CLUB 1000 USD 'Opening balance'");
         club.confirm("CLUB", "100000");
@@ -123,7 +123,7 @@ fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
 }
 
 /// Returns the venture's address.
-fn form(hikers: &Club<'_>, swimmers: &Club<'_>) -> String {
+fn form(hikers: &TerminalClub<'_>, swimmers: &TerminalClub<'_>) -> String {
     let plan = hikers.json(
         "venture start CLUB --name 'Summer Committee' --share 400 --partner 'Swim Buddies=200'",
     );
@@ -135,7 +135,12 @@ fn form(hikers: &Club<'_>, swimmers: &Club<'_>) -> String {
     text(&accepted["venture"])
 }
 
-fn pay_in(terminal: &Terminal, hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
+fn pay_in(
+    terminal: &Terminal,
+    hikers: &TerminalClub<'_>,
+    swimmers: &TerminalClub<'_>,
+    venture: &str,
+) {
     for (payer, colleague, partner, cents) in [
         (swimmers, "sue", hikers, "20000"),
         (hikers, "hugo", swimmers, "40000"),
@@ -152,7 +157,7 @@ fn pay_in(terminal: &Terminal, hikers: &Club<'_>, swimmers: &Club<'_>, venture: 
     assert_eq!(swimmers.balance("CLUB"), "80000");
 }
 
-fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
+fn hold_the_barbecue(hikers: &TerminalClub<'_>, swimmers: &TerminalClub<'_>, venture: &str) {
     let opened = hikers.json(&format!(
         "books request {venture} 500 USD Barbecue --supplier 'Smoky Catering'"
     ));
@@ -196,7 +201,7 @@ fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
 }
 
 /// `now` is the site's time, in Unix seconds.
-fn call_a_meeting(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str, now: i64) {
+fn call_a_meeting(hikers: &TerminalClub<'_>, swimmers: &TerminalClub<'_>, venture: &str, now: i64) {
     let at = now + 7 * 86_400;
     let time = chrono::DateTime::from_timestamp(at, 0)
         .unwrap()
@@ -219,7 +224,12 @@ fn call_a_meeting(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str, now: i6
     );
 }
 
-fn federate(hikers: &Club<'_>, swimmers: &Club<'_>, rowers: &Club<'_>, venture: &str) {
+fn federate(
+    hikers: &TerminalClub<'_>,
+    swimmers: &TerminalClub<'_>,
+    rowers: &TerminalClub<'_>,
+    venture: &str,
+) {
     let plan =
         rowers.json("venture start CLUB --name 'Outdoor Federation' --partner 'Summer Committee'");
     let accepted = hikers.json(&format!(
@@ -244,7 +254,7 @@ fn federate(hikers: &Club<'_>, swimmers: &Club<'_>, rowers: &Club<'_>, venture: 
     assert_eq!(decided["ballots"].as_array().unwrap().len(), 2);
 }
 
-fn leave(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
+fn leave(hikers: &TerminalClub<'_>, swimmers: &TerminalClub<'_>, venture: &str) {
     swimmers.json(&format!("books leave CLUB {venture}"));
     swimmers.decide();
     let refund = hikers.item("CLUB", "to_pay", "3333");

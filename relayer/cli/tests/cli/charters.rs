@@ -5,7 +5,7 @@ use folkmoot_rules::{QuorumMissed, Ratio, Rule, ThresholdMissed, Translation};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::barbecue::clubs::{Club, text};
+use super::barbecue::clubs::{TerminalClub, text};
 use super::barbecue::terminal_for;
 use super::harness::{CommandOutput, Net, assert_has, program};
 use super::serve::site::Site;
@@ -237,7 +237,7 @@ fn a_request_for_a_payment_from_the_books_names_a_board_that_could_decide_it() {
          --file rules.json --link {link}"
     );
     let address = text(&terminal.json("hana", &create)["address"]);
-    let club = Club::existing(&terminal, &address, &["hana"]);
+    let club = TerminalClub::existing(&terminal, &address, &["hana"]);
     let request = "books request CLUB 2 USD Flour";
     let preview = format!("{request} --dry-run");
     assert!(!club.text(&preview).contains("directors"));

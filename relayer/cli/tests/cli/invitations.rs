@@ -12,9 +12,9 @@ const PEOPLE: &str =
 const LIST: &str = "people.invitations/list.json";
 
 /// Account 0 is Ann, the secretary.
-struct Club(Net);
+struct Secretary(Net);
 
-impl Club {
+impl Secretary {
     fn new() -> Self {
         let club = Self(Net::start());
         club.write("people.csv", PEOPLE);
@@ -80,7 +80,7 @@ fn public_file(link: &str) -> String {
 
 #[test]
 fn resending_and_revoking_end_only_the_chosen_links() {
-    let club = Club::new();
+    let club = Secretary::new();
     let group = club.create(&[]);
     let create = format!("invitation create {group} people.csv");
     club.run(&format!("{create} --dry-run")).text();
@@ -149,7 +149,7 @@ fn resending_and_revoking_end_only_the_chosen_links() {
 
 #[test]
 fn founding_members_join_without_a_vote_from_a_static_site() {
-    let club = Club::new();
+    let club = Secretary::new();
     let without_ann = format!(
         "group create --name Club --invite people.csv --member Eve={}",
         club.0.address(5)
@@ -188,7 +188,7 @@ fn founding_members_join_without_a_vote_from_a_static_site() {
 
 #[test]
 fn a_membership_officer_needs_no_vote() {
-    let club = Club::new();
+    let club = Secretary::new();
     let shown = club.run("charter show --preset majority --json").json();
     let mut charter = shown.get("charter").unwrap_or(&shown).clone();
     charter["roles"] = json!([{ "name": "membership-officer" }]);
@@ -209,7 +209,7 @@ fn a_membership_officer_needs_no_vote() {
 
 #[test]
 fn an_old_copy_of_the_list_cannot_restore_a_revoked_link() {
-    let club = Club::new();
+    let club = Secretary::new();
     club.create(&["--invite", "people.csv"]);
     club.on_list("issue", "").text();
     let backup = club.read(LIST);
@@ -223,7 +223,7 @@ fn an_old_copy_of_the_list_cannot_restore_a_revoked_link() {
 
 #[test]
 fn bad_lists_and_links_are_refused() {
-    let club = Club::new();
+    let club = Secretary::new();
     let group = club.create(&["--invite", "people.csv"]);
     for (list, error) in [
         ("name,email\n".to_owned(), "1 to 10000 people, but has 0"),
@@ -262,7 +262,7 @@ fn bad_lists_and_links_are_refused() {
 
 #[test]
 fn places_are_shuffled_but_people_keep_their_rows() {
-    let club = Club::new();
+    let club = Secretary::new();
     let rows = (1..=40).map(|row| format!("Person {row},p{row}@example.org\n"));
     club.write("people.csv", &rows.collect::<String>());
     let group = club.create(&[]);

@@ -15,7 +15,7 @@ use harness::wait::eventually;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::barbecue::clubs::{Club, Terminal, text};
+use super::barbecue::clubs::{Terminal, TerminalClub, text};
 use super::barbecue::{NEW_LINK, start_relayer, terminal_for};
 use super::harness::{CommandOutput, Net, assert_has};
 use super::relay;
@@ -43,7 +43,7 @@ fn three_sites(net: &Net) {
     let hikers = found(&town, &terminals[0], "Hikers", &["hana", "hugo"]);
     let swimmers = found(&lake, &terminals[1], "Swimmers", &["sam", "sue"]);
     let link = text(&relay::run(net, &NEW_LINK).json()["link"]);
-    let rowers = Club::found(&river, &link, "Rowers", &["ria", "rob"]);
+    let rowers = TerminalClub::found(&river, &link, "Rowers", &["ria", "rob"]);
     swimmers.json("books record CLUB 1000 USD 'Opening balance'");
     swimmers.confirm("CLUB", "100000");
 
@@ -82,9 +82,9 @@ pub fn found<'t>(
     terminal: &'t Terminal,
     name: &str,
     members: &'t [&'t str],
-) -> Club<'t> {
+) -> TerminalClub<'t> {
     let link = text(&site.run(&NEW_LINK).json()["link"]);
-    Club::found(terminal, &link, name, members)
+    TerminalClub::found(terminal, &link, name, members)
 }
 
 /// Creates a club that sends its partners whole records, and whose votes a stranger can verify.
@@ -93,13 +93,13 @@ fn found_public<'t>(
     terminal: &'t Terminal,
     name: &str,
     members: &'t [&'t str],
-) -> Club<'t> {
+) -> TerminalClub<'t> {
     let link = text(&site.run(&NEW_LINK).json()["link"]);
-    Club::found_with(terminal, &format!("--public --link {link}"), name, members)
+    TerminalClub::found_with(terminal, &format!("--public --link {link}"), name, members)
 }
 
 /// Forms a venture on the first club's site. Returns the address by which each club's site knows it.
-pub fn form<const CLUBS: usize>(clubs: [&Club<'_>; CLUBS], terms: &str) -> [String; CLUBS] {
+pub fn form<const CLUBS: usize>(clubs: [&TerminalClub<'_>; CLUBS], terms: &str) -> [String; CLUBS] {
     let plan = clubs[0].json(&format!("venture start CLUB --name Summer {terms}"));
     for (club, link) in clubs[1..].iter().zip(plan["links"].as_array().unwrap()) {
         club.json(&format!("venture accept CLUB {}", link["link"]));

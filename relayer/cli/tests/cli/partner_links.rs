@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::barbecue::clubs::{Club, text};
+use super::barbecue::clubs::{TerminalClub, text};
 use super::barbecue::terminal_for;
 use super::harness::assert_has;
 use super::serve::site::Site;
@@ -12,7 +12,7 @@ fn a_partners_link_is_read_replaced_and_cancelled() {
     let site = Site::start();
     let terminal = terminal_for(&site);
     let founder_link = text(&site.run(&["site", "founder-link", "new", "--json"]).json()["link"]);
-    let hikers = Club::found(&terminal, &founder_link, "Hikers", &["hana", "hugo"]);
+    let hikers = TerminalClub::found(&terminal, &founder_link, "Hikers", &["hana", "hugo"]);
     let refuses = |line: &str, reason: &str| {
         let line = line.replace("CLUB", &hikers.address);
         assert_has(&terminal.run("hana", &line).error(), &[reason]);

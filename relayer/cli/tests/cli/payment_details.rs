@@ -1,6 +1,6 @@
 //! `group show` adds the details of a payment that only the site has.
 
-use super::barbecue::clubs::{Club, text};
+use super::barbecue::clubs::{TerminalClub, text};
 use super::barbecue::{NEW_LINK, terminal_for};
 use super::harness::assert_has;
 use super::serve::site::Site;
@@ -10,7 +10,7 @@ fn members_see_the_supplier_and_that_the_payment_was_cancelled() {
     let site = Site::start();
     let terminal = terminal_for(&site);
     let link = text(&site.run(&NEW_LINK).json()["link"]);
-    let club = Club::found(&terminal, &link, "Gardeners", &["gus", "gil"]);
+    let club = TerminalClub::found(&terminal, &link, "Gardeners", &["gus", "gil"]);
     club.json("books record CLUB 100 USD Grant");
     club.confirm("CLUB", "10000");
     let opened = club.json("books request CLUB 40 USD Planks --supplier 'Timber Yard'");

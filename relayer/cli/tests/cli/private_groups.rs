@@ -5,7 +5,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use folkmoot_services::personal_data::rfc3339;
 use serde_json::json;
 
-use super::barbecue::clubs::{Club, text};
+use super::barbecue::clubs::{TerminalClub, text};
 use super::barbecue::terminal_for;
 use super::harness::{CommandOutput, assert_has};
 use super::serve::site::Site;
@@ -18,7 +18,7 @@ fn link(site: &Site) -> String {
 fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
     let site = Site::start();
     let terminal = terminal_for(&site);
-    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo", "hedy"]);
+    let club = TerminalClub::found(&terminal, &link(&site), "Hikers", &["hana", "hugo", "hedy"]);
     let command = |line: &str| terminal.command("hana", &line.replace("CLUB", &club.address));
     let run = |command: &mut std::process::Command| CommandOutput::of(&command.output().unwrap());
     let shown = |line: &str| run(&mut command(line)).text();
@@ -107,7 +107,7 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
 fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
     let site = Site::start();
     let terminal = terminal_for(&site);
-    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
+    let club = TerminalClub::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
     let shown = |line: &str| club.text(&line.replace("CLUB", &club.address));
     let write = |name: &str, content: &str| {
         std::fs::write(terminal.folder.path().join(name), content).unwrap()
@@ -184,7 +184,7 @@ fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
 fn a_member_creates_lists_and_revokes_a_token() {
     let site = Site::start();
     let terminal = terminal_for(&site);
-    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
+    let club = TerminalClub::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
     let created = club.json("token create CLUB Reminders --write --days 7");
     assert!(text(&created["secret"]).starts_with("folkmoot_token_"));
     let id = text(&created["id"]);
@@ -202,8 +202,8 @@ fn a_member_creates_lists_and_revokes_a_token() {
 fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
     let site = Site::start();
     let terminal = terminal_for(&site);
-    let hikers = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
-    let rowers = Club::found(&terminal, &link(&site), "Rowers", &["ria", "rob"]);
+    let hikers = TerminalClub::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
+    let rowers = TerminalClub::found(&terminal, &link(&site), "Rowers", &["ria", "rob"]);
     let plan = hikers.json("venture start CLUB --name Regatta --partner Rowers");
     let accepted = rowers.json(&format!("venture accept CLUB {}", plan["links"][0]["link"]));
     let venture = text(&accepted["venture"]);
@@ -285,7 +285,7 @@ fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
 fn a_member_funds_a_round_and_takes_the_rest_back() {
     let site = Site::start();
     let terminal = terminal_for(&site);
-    let club = Club::found(&terminal, &link(&site), "Garden", &["gia", "maya"]);
+    let club = TerminalClub::found(&terminal, &link(&site), "Garden", &["gia", "maya"]);
     let paid_in = club.json_as(1, "books stake pay-in CLUB 2 6000 USD --commit 4000");
     assert_eq!(paid_in["waiting"][0]["stake"]["pledge"], "400000");
     let confirmed = club.json("books stake confirm CLUB 2");

@@ -31,7 +31,7 @@ const TREASURER: &str = "Eve";
 /// This member confirms entries, and her vote meets the quorum.
 const SECOND: &str = "Ann";
 
-pub struct Club {
+pub struct Bookkeeper {
     world: World,
     relay: Relay,
     treasurer: Browser,
@@ -49,7 +49,7 @@ fn euros(cents: i64) -> String {
     format!("{:.2}", cents as f64 / 100.0)
 }
 
-impl Club {
+impl Bookkeeper {
     pub async fn found() -> Result<Self, Failure> {
         let world = World::with(&["founder", "carrier", SECOND]).await;
         let mut config = world.config("relay.db");
@@ -115,7 +115,7 @@ impl Club {
     async fn subscribe(&self, database: &Path) -> Result<(), Failure> {
         let mut keys = vec![key_of(TREASURER), self.world.address(SECOND)];
         keys.extend((2..MEMBERS).map(|nth| key_of(&data::key_name(nth))));
-        let club = default_site::Club {
+        let club = default_site::Bookkeeper {
             address: self.group.clone(),
             keys,
             proposals: Vec::new(),

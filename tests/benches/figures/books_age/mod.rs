@@ -6,7 +6,7 @@
 mod club;
 pub mod statements;
 
-use self::club::Club;
+use self::club::Bookkeeper;
 use crate::common::{Failure, compare_medians, say};
 use crate::group_size::site::thread_times;
 
@@ -30,7 +30,7 @@ struct Samples {
 pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
     let mut clubs = Vec::new();
     for count in months {
-        let mut club = Box::pin(Club::found()).await?;
+        let mut club = Box::pin(Bookkeeper::found()).await?;
         for month in 0..count {
             Box::pin(club.live_month(month)).await?;
         }
@@ -61,7 +61,7 @@ pub async fn measure(months: [usize; 2]) -> Result<(), Failure> {
     Ok(())
 }
 
-async fn view(club: &mut Club, page: &str) -> Result<f64, Failure> {
+async fn view(club: &mut Bookkeeper, page: &str) -> Result<f64, Failure> {
     cpu_time(club.open(page)).await
 }
 

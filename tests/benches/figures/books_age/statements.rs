@@ -6,7 +6,7 @@ use serde_json::json;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use super::club::Club;
+use super::club::Bookkeeper;
 use super::{PAGES, ROUNDS, cpu_time, view};
 use crate::common::{Failure, compare_medians, say};
 
@@ -15,7 +15,7 @@ pub async fn measure(dues: [usize; 2], most_rows: usize) -> Result<(), Failure> 
     let mut recording = [Vec::new(), Vec::new()];
     let mut mailing = recording.clone();
     for (place, count) in dues.into_iter().enumerate() {
-        let mut club = Box::pin(Club::found()).await?;
+        let mut club = Box::pin(Bookkeeper::found()).await?;
         let mut result = Ok(());
         recording[place]
             .push(cpu_time(async { result = Box::pin(club.collect_dues(count)).await }).await?);

@@ -24,7 +24,7 @@ const BACKUP: &str = "../backup.tar.gz";
 type Figures = Vec<(&'static str, f64)>;
 
 /// A stopped site whose group has no receipts.
-struct Club {
+struct StoppedSite {
     home: Home,
     group: String,
     /// The address of the key `operator`, which belongs to member 1.
@@ -33,7 +33,7 @@ struct Club {
 
 pub async fn measure(sizes: [u64; 2]) -> Result<(), Failure> {
     let folder = tempfile::tempdir()?;
-    let club = Club::found(&folder.path().join("empty")).await?;
+    let club = StoppedSite::found(&folder.path().join("empty")).await?;
     let [small, large] = sizes;
     let quota = (2 * small.max(large) + 100).to_string();
     club.home
@@ -57,7 +57,7 @@ fn megabytes(bytes: u64) -> f64 {
     bytes as f64 / MEGABYTE as f64
 }
 
-impl Club {
+impl StoppedSite {
     async fn found(path: &Path) -> Result<Self, Failure> {
         let home = Home {
             binary: binary()?,

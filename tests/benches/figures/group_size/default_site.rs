@@ -21,14 +21,14 @@ const OFFICERS: [(&str, u32); 3] = [("treasurer", 1), ("secretary", 1), ("chair"
 /// Checking more subscribers than this would disturb other measurements.
 const MANY_SUBSCRIBERS: usize = 1_000;
 
-pub struct Club {
+pub struct Population {
     pub address: String,
     pub keys: Vec<String>,
     /// The open votes, each in its first version.
     pub proposals: Vec<ProposalId>,
 }
 
-impl Club {
+impl Population {
     pub fn of(bulk: &Bulk, open: &[ProposalId]) -> Self {
         Self {
             address: bulk.group.clone(),
@@ -41,7 +41,7 @@ impl Club {
 /// Adds officers, dues and subscribers. `open` are the group's open votes.
 pub async fn complete(site: &Site, bulk: &mut Bulk, open: &[ProposalId]) -> Result<(), Failure> {
     add_officers_and_dues(site, bulk).await?;
-    let club = Club::of(bulk, open);
+    let club = Population::of(bulk, open);
     subscribe(&site.database(), &club, now()?).await
 }
 
@@ -97,7 +97,7 @@ pub async fn await_first_round(site: &Site, subscribers: usize) -> Result<(), Fa
 }
 
 /// Subscribes all members at the block time `now`, as if they had been mailed the open votes and this year's dues.
-pub async fn subscribe(database: &Path, club: &Club, now: u64) -> Result<(), Failure> {
+pub async fn subscribe(database: &Path, club: &Population, now: u64) -> Result<(), Failure> {
     let mut database = connect(database).await?;
     let mut transaction = database.begin_with("BEGIN IMMEDIATE").await?;
     let keys = serde_json::to_string(&club.keys)?;

@@ -9,7 +9,7 @@ use crate::common::Failure;
 use crate::group_size::bulk::Bulk;
 use crate::group_size::site::Site;
 use crate::group_size::{member, setup};
-use crate::subscribers::Club;
+use crate::subscribers::Population;
 
 const MEMBERS: usize = 200;
 /// Only half of the members vote, so that no proposal is decided early.
@@ -21,13 +21,13 @@ pub async fn found(
     bulk: &mut Bulk,
     template: &str,
     proposals: usize,
-) -> Result<(Club, Vec<Voter>), Failure> {
+) -> Result<(Population, Vec<Voter>), Failure> {
     bulk.instantiate(template, |_| {}).await?;
     let members = (1..=MEMBERS).map(|seat| Voter::new(site, &bulk.group, seat));
     let mut members: Vec<_> = members.collect();
     bulk.found_with_wallets(template, members.iter().map(Voter::wallet).collect())
         .await?;
-    let mut club = Club {
+    let mut club = Population {
         address: bulk.group.clone(),
         keys: members.iter().map(Voter::key).collect(),
         proposals: Vec::new(),
@@ -59,7 +59,7 @@ pub async fn sign_in(
 }
 
 /// Returns how many ballots the chain has counted on a group's proposals.
-pub async fn counted_ballots(site: &Site, club: &Club) -> Result<u128, Failure> {
+pub async fn counted_ballots(site: &Site, club: &Population) -> Result<u128, Failure> {
     let client = site.client().await?;
     let mut counted = 0;
     for &proposal in &club.proposals {

@@ -16,7 +16,7 @@ use crate::group_size::bulk::Bulk;
 use crate::group_size::mail_round::Marker;
 use crate::group_size::setup;
 use crate::group_size::site::{Reading, Site, Usage, total_cpu};
-use crate::subscribers::{self, Club};
+use crate::subscribers::{self, Population};
 
 /// Keeps one vote from sharing its background work with the next.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -54,7 +54,7 @@ pub struct Run {
     pub site: Site,
     mailbox: Mailbox,
     /// The members of the first have no subscriptions, and those of the others all have one.
-    clubs: Vec<Club>,
+    clubs: Vec<Population>,
     /// The members who have signed in, for each of `clubs`.
     voters: Vec<Vec<Arc<Voter>>>,
     ballots: usize,

@@ -4,13 +4,13 @@ use folkmoot_api::accounts::Exit;
 use folkmoot_balance::{Fair, HeldPeriod, Item, MAX_DELAY_SECONDS, period_of};
 
 use crate::venture::Change::{Close, Join, Leave, Remove};
-use crate::venture::Venture;
+use crate::venture::Simulation;
 
-fn funded() -> Venture {
-    Venture::new(&[("O", 40_000), ("S", 20_000)])
+fn funded() -> Simulation {
+    Simulation::new(&[("O", 40_000), ("S", 20_000)])
 }
 
-fn with_late_grant() -> Venture {
+fn with_late_grant() -> Simulation {
     let mut venture = funded();
     venture.book(-50_000);
     venture.receive(-300);
@@ -21,7 +21,7 @@ fn with_late_grant() -> Venture {
 }
 
 /// S has left with its €200, and an earlier cost has yet to be recorded.
-fn with_hidden_cost(cost: i64) -> Venture {
+fn with_hidden_cost(cost: i64) -> Simulation {
     let mut venture = funded();
     venture.receive(-cost);
     venture.change(Leave("S"));
@@ -159,7 +159,7 @@ fn late_income_reaches_a_leaver_that_paid_its_share_as_a_direct_debt() {
 
 #[test]
 fn late_income_raises_what_the_cap_withholds_from_a_removed_partner() {
-    let mut venture = Venture::new(&[("O", 0), ("S", 0), ("P", 0)]);
+    let mut venture = Simulation::new(&[("O", 0), ("S", 0), ("P", 0)]);
     venture.receive(90_000);
     venture.change(Remove("P"));
     venture.catch_up();
@@ -170,7 +170,7 @@ fn late_income_raises_what_the_cap_withholds_from_a_removed_partner() {
 
 #[test]
 fn a_late_cost_comes_out_of_the_heirs_reserves() {
-    let mut venture = Venture::new(&[("O", 40_000)]);
+    let mut venture = Simulation::new(&[("O", 40_000)]);
     venture.contract.accounts.heir = Some("Q".into());
     venture.book(9_000);
     venture.change(Leave("O"));

@@ -6,7 +6,7 @@ use test_support::dice::Dice;
 use test_support::effort::cases;
 
 use crate::contract::cents;
-use crate::venture::{Amounts, CLUBS, Change, Venture};
+use crate::venture::{Amounts, CLUBS, Change, Simulation};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
@@ -56,7 +56,7 @@ fn up_to(dice: &Dice, most: i64) -> i64 {
 }
 
 /// Returns false if the step isn't possible now.
-fn take(venture: &mut Venture, dice: &Dice, step: Step) -> bool {
+fn take(venture: &mut Simulation, dice: &Dice, step: Step) -> bool {
     let amount = 1 + up_to(dice, 40_000);
     let club = dice.pick(&CLUBS);
     let partners = venture.contract.partners();
@@ -113,8 +113,8 @@ fn take(venture: &mut Venture, dice: &Dice, step: Step) -> bool {
     true
 }
 
-fn correct(venture: &mut Venture) {
-    let figures = |venture: &Venture| (venture.parts(), CLUBS.map(|club| venture.balance(club)));
+fn correct(venture: &mut Simulation) {
+    let figures = |venture: &Simulation| (venture.parts(), CLUBS.map(|club| venture.balance(club)));
     let before = figures(venture);
     venture.correct(venture.correction());
     assert_eq!(
@@ -125,7 +125,7 @@ fn correct(venture: &mut Venture) {
     assert_eq!(venture.correction(), 0, "one correction wasn't enough");
 }
 
-fn check_that_the_books_reach_the_bank(venture: &mut Venture) {
+fn check_that_the_books_reach_the_bank(venture: &mut Simulation) {
     venture.catch_up();
     for club in CLUBS {
         venture.pay(club);
@@ -145,7 +145,7 @@ fn check_that_the_books_reach_the_bank(venture: &mut Venture) {
     );
 }
 
-fn check_that_a_current_partner_owes_only_shares(venture: &Venture) {
+fn check_that_a_current_partner_owes_only_shares(venture: &Simulation) {
     let fair = venture.fair();
     for club in venture.contract.partners() {
         if !fair.figures(&club).has_left && !venture.holders.contains(&club) {
@@ -159,8 +159,8 @@ fn check_that_a_current_partner_owes_only_shares(venture: &Venture) {
 }
 
 /// Plays the real events again, and records each at once.
-fn on_time(venture: &Venture) -> Amounts {
-    let mut prompt = Venture::new(&venture.shares);
+fn on_time(venture: &Simulation) -> Amounts {
+    let mut prompt = Simulation::new(&venture.shares);
     for now in 0..=venture.now {
         for movement in venture
             .movements
@@ -177,7 +177,7 @@ fn on_time(venture: &Venture) -> Amounts {
     prompt.bank
 }
 
-fn check_the_end(venture: &Venture) {
+fn check_the_end(venture: &Simulation) {
     let fair = venture.fair();
     assert_eq!(fair.surplus(), 0, "closed books have money left");
     let right = on_time(venture);
@@ -225,7 +225,7 @@ fn live(seed: u64, steps: &[Step]) -> Vec<Step> {
             i64::from(has_shares) * (10_000 + up_to(&dice, 50_000)),
         )
     });
-    let mut venture = Venture::new(&shares[..2 + dice.below(2)]);
+    let mut venture = Simulation::new(&shares[..2 + dice.below(2)]);
     let mut taken = Vec::new();
     for _ in 0..50 {
         let step = dice.pick(steps);

@@ -31,7 +31,7 @@ pub enum Change {
 }
 
 #[derive(Clone)]
-pub struct Venture {
+pub struct Simulation {
     pub shares: Vec<(&'static str, i64)>,
     pub now: u64,
     pub bank: Amounts,
@@ -52,7 +52,7 @@ fn add(amounts: &mut Amounts, club: &str, amount: i64) {
     *amounts.get_mut(club).unwrap() += amount;
 }
 
-impl Venture {
+impl Simulation {
     pub fn new(shares: &[(&'static str, i64)]) -> Self {
         let zeros = Amounts::from(CLUBS.map(|club| (club.into(), 0)));
         let mut venture = Self {

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 const DAY: u64 = 86_400;
 
-struct Club {
+struct Treasury {
     site: DefaultSite,
     address: String,
 }
@@ -22,7 +22,7 @@ fn dues(details: &str) -> Value {
     json!({ "rate": rate, "bank_details": details })
 }
 
-impl Club {
+impl Treasury {
     async fn new() -> Self {
         let (site, address) = Box::pin(DefaultSite::with_club()).await;
         Self { site, address }
@@ -121,7 +121,7 @@ impl Club {
 
 #[tokio::test]
 async fn a_first_account_serves_only_dues_until_a_second_member_signs() {
-    let club = Club::new().await;
+    let club = Treasury::new().await;
     let terms = club.set_dues("Hana", "First").await;
     assert_eq!(terms.bank_details, "First");
     assert!(terms.bank_warning.unwrap().contains("unconfirmed"));
@@ -144,7 +144,7 @@ async fn a_first_account_serves_only_dues_until_a_second_member_signs() {
 
 #[tokio::test]
 async fn a_change_waits_seven_days_after_its_second_signature() {
-    let club = Club::with_account().await;
+    let club = Treasury::with_account().await;
     assert_eq!(club.set_dues("Hana", "Second").await.bank_details, "First");
     let id = club.accounts().await.change.unwrap().id;
     club.sign("Hana", &id).await.unwrap();
@@ -168,7 +168,7 @@ async fn a_change_waits_seven_days_after_its_second_signature() {
 
 #[tokio::test]
 async fn a_token_can_ask_for_a_change_but_counts_as_nobody() {
-    let club = Club::new().await;
+    let club = Treasury::new().await;
     let visit = club.site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club.address);
     let caller = Caller::Token {
@@ -193,7 +193,7 @@ async fn a_token_can_ask_for_a_change_but_counts_as_nobody() {
 
 #[tokio::test]
 async fn only_a_vote_overrules_an_objection() {
-    let club = Club::with_account().await;
+    let club = Treasury::with_account().await;
     let id = club.agree_on_change().await;
     club.object("Hedy", &id).await.unwrap();
     assert!(club.withdraw("Hedy", &id).await.is_err());
@@ -208,7 +208,7 @@ async fn only_a_vote_overrules_an_objection() {
 
 #[tokio::test]
 async fn a_withdrawn_change_leaves_no_signature_behind() {
-    let club = Club::with_account().await;
+    let club = Treasury::with_account().await;
     let id = club.agree_on_change().await;
     club.withdraw("Hana", &id).await.unwrap();
     club.request("Hana", "Second").await.unwrap();
@@ -221,7 +221,7 @@ async fn a_withdrawn_change_leaves_no_signature_behind() {
 
 #[tokio::test]
 async fn objecting_to_a_first_account_does_not_let_another_apply_at_once() {
-    let club = Club::without_treasurer().await;
+    let club = Treasury::without_treasurer().await;
     let id = club.request("Hana", "First").await.unwrap();
     club.object("Hedy", &id).await.unwrap();
     club.withdraw("Hedy", &id).await.unwrap();
@@ -230,7 +230,7 @@ async fn objecting_to_a_first_account_does_not_let_another_apply_at_once() {
 
 #[tokio::test]
 async fn one_member_suffices_alone_and_after_fourteen_days_in_a_pair() {
-    let mut club = Club::new().await;
+    let mut club = Treasury::new().await;
     for (name, size, days) in [("Solo", 1, 7), ("Pair", 2, 21)] {
         let small = NewClub::new(name, &HIKERS).without_officers();
         club.address = Box::pin(club.site.found(&small, size)).await;
@@ -250,7 +250,7 @@ async fn one_member_suffices_alone_and_after_fourteen_days_in_a_pair() {
 
 #[tokio::test]
 async fn the_account_that_release_0_1_1_kept_with_the_dues_stays_unconfirmed() {
-    let club = Club::without_treasurer().await;
+    let club = Treasury::without_treasurer().await;
     let stored = json!({ "rates": [dues("")["rate"]], "bank_details": "Old", "counts_from": "2026-01-01", "set_by": 1, "set_at": 1 });
     let visit = club.site.visit("Hana").await;
     let insert = sqlx::query("INSERT INTO books_settings VALUES ($1, 'dues', $2)");
@@ -271,7 +271,7 @@ async fn the_account_that_release_0_1_1_kept_with_the_dues_stays_unconfirmed() {
 
 #[tokio::test]
 async fn a_restore_gives_members_the_whole_wait_to_object_again() {
-    let club = Club::with_account().await;
+    let club = Treasury::with_account().await;
     club.agree_on_change().await;
     club.site.wait(8 * DAY).await;
     let visit = club.site.visit("Hana").await;
@@ -284,7 +284,7 @@ async fn a_restore_gives_members_the_whole_wait_to_object_again() {
 
 #[tokio::test]
 async fn an_outage_gives_members_the_lost_time_to_object() {
-    let club = Club::with_account().await;
+    let club = Treasury::with_account().await;
     club.agree_on_change().await;
     club.site.wait(8 * DAY).await;
     let visit = club.site.visit("Hana").await;
@@ -299,7 +299,7 @@ async fn an_outage_gives_members_the_lost_time_to_object() {
 
 #[tokio::test]
 async fn an_outage_gives_a_member_the_lost_time_to_cancel_her_new_details() {
-    let club = Club::new().await;
+    let club = Treasury::new().await;
     let passkey = Passkey::of("Hana");
     let assertion = passkey.assertion("text", "https://clubs.example.org");
     let signed = [normalize_text_signature(&passkey.wallet(), &assertion, "text").unwrap()];

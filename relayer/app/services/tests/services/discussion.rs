@@ -25,14 +25,14 @@ const TENT: ProposalId = ProposalId(1);
 const DAY: u64 = 86_400;
 
 /// Ann, Bea and Cy have seats 1, 2 and 3 in a group with one proposal.
-struct Club {
+struct Forum {
     world: World,
     site: Site,
     address: String,
     wallets: [String; 3],
 }
 
-impl Club {
+impl Forum {
     async fn open() -> Self {
         let world = World::with(&["founder", "club's relayer", "Ann"]).await;
         let members = [member("Ann"), signer("Bea"), signer("Cy")];
@@ -95,7 +95,7 @@ fn file(content: &[u8]) -> NewFile<'_> {
 
 #[tokio::test]
 async fn comments_are_paged_searched_and_deleted_only_by_their_author() {
-    let club = Club::open().await;
+    let club = Forum::open().await;
     let visits = [club.visit(0).await, club.visit(1).await];
     let [ann, bea] = visits.each_ref().map(Visit::context);
     let group = ann.group(&club.address).unwrap();
@@ -133,7 +133,7 @@ async fn comments_are_paged_searched_and_deleted_only_by_their_author() {
 
 #[tokio::test]
 async fn a_stranger_can_read_and_write_nothing_but_sees_the_logo() {
-    let club = Club::open().await;
+    let club = Forum::open().await;
     let visits = [club.visit(0).await, club.site.visit(Some("stranger")).await];
     let [ann, stranger] = visits.each_ref().map(Visit::context);
     let group = ann.group(&club.address).unwrap();
@@ -175,7 +175,7 @@ async fn a_stranger_can_read_and_write_nothing_but_sees_the_logo() {
 
 #[tokio::test]
 async fn a_poll_counts_each_members_last_answer_until_its_author_closes_it() {
-    let club = Club::open().await;
+    let club = Forum::open().await;
     let visits = [club.visit(0).await, club.visit(1).await];
     let [ann, bea] = visits.each_ref().map(Visit::context);
     let group = ann.group(&club.address).unwrap();
@@ -245,7 +245,7 @@ fn signature(name: &str, message: &str) -> Value {
 
 #[tokio::test]
 async fn minutes_are_final_once_the_named_chair_and_secretary_have_signed() {
-    let club = Club::open().await;
+    let club = Forum::open().await;
     let visits = [club.visit(0).await, club.visit(1).await];
     let [ann, bea] = visits.each_ref().map(Visit::context);
     let group = ann.group(&club.address).unwrap();
@@ -328,7 +328,7 @@ async fn minutes_are_final_once_the_named_chair_and_secretary_have_signed() {
 
 #[tokio::test]
 async fn only_confirmed_addresses_get_mail_and_new_links_revoke_the_old() {
-    let club = Club::open().await;
+    let club = Forum::open().await;
     let visit = club.visit(0).await;
     let ann = visit.context();
     let db = ann.db;

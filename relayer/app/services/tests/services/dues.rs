@@ -24,7 +24,7 @@ use harness::club::HIKERS;
 use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
 
-struct Club {
+struct DuesBook {
     site: DefaultSite,
     address: String,
     voters: Vec<&'static str>,
@@ -34,7 +34,7 @@ fn rate(amount: u64, every: &str, first_day: &str) -> Value {
     json!({ "amount": amount, "every": every, "first_day": first_day })
 }
 
-impl Club {
+impl DuesBook {
     fn of_hikers((site, address): (DefaultSite, String)) -> Self {
         Self {
             site,

@@ -18,7 +18,7 @@ use harness::club::SWIMMERS;
 use harness::site::input;
 use serde_json::json;
 
-use self::clubs::{Club, finish, founders, pass, spend};
+use self::clubs::{Participant, finish, founders, pass, spend};
 use crate::ventures::{funded_venture, proposed_venture};
 
 #[track_caller]
@@ -236,7 +236,7 @@ async fn closed_books_share_a_federations_refund_and_later_income() {
     paddlers.agree(&third, &plan.id).await.unwrap();
     pass(&[paddlers]).await;
     let league = plan.venture.unwrap();
-    let in_league = [hikers, paddlers].map(|club| Club {
+    let in_league = [hikers, paddlers].map(|club| Participant {
         venture: &league,
         ..club
     });

@@ -20,13 +20,13 @@ use harness::world::{DAY, World};
 
 use crate::site::Site;
 
-struct Club {
+struct Drafter {
     world: World,
     site: Site,
     address: String,
 }
 
-impl Club {
+impl Drafter {
     async fn new() -> Self {
         Self::with(charter(3)).await
     }
@@ -110,7 +110,7 @@ fn proposal(title: &str, actions: Vec<Action>) -> ExecuteMsg {
 
 #[tokio::test]
 async fn a_text_is_hidden_until_its_author_signs_however_late_and_only_an_unsigned_one_expires() {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let late = club.sealed("Ann", proposal("A tent", vec![])).await;
     club.sealed("Ann", proposal("Abandoned", vec![])).await;
     let unseen = club.sealed("Bea", proposal("A boat", vec![])).await;
@@ -158,7 +158,7 @@ async fn a_text_is_hidden_until_its_author_signs_however_late_and_only_an_unsign
 
 #[tokio::test]
 async fn each_member_has_a_quota_and_can_export_and_erase_what_they_have_not_signed() {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let file = |bytes| [PrivateText::new(TextKind::File, "x".repeat(bytes))];
     let most = usize::try_from(MAX_FILE_BYTES).unwrap() - 200;
     let ann = club.visit("Ann").await;
@@ -193,7 +193,7 @@ async fn each_member_has_a_quota_and_can_export_and_erase_what_they_have_not_sig
 #[tokio::test]
 async fn an_earlier_releases_texts_stay_if_anything_refers_to_them_and_are_otherwise_hidden_but_never_deleted()
  {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let visit = club.site.visit(None).await;
     let db = visit.context().db;
     let store = async |kind: &str, body: &str| {
@@ -272,7 +272,7 @@ async fn a_joint_groups_text_appears_once_a_partner_refers_to_it() {
     let joint = joint_group_above(&world, &address).await;
     let site = Site::new(&world, &[("club", &address), ("joint", &joint)]).await;
     site.make_private(&joint, "USD").await;
-    let club = Club {
+    let club = Drafter {
         world,
         site,
         address,
@@ -298,7 +298,7 @@ async fn a_joint_groups_text_appears_once_a_partner_refers_to_it() {
 
 #[tokio::test]
 async fn a_new_text_resolves_only_what_changed_and_languages_share_the_members() {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let first = club.sealed("Ann", proposal("A tent", vec![])).await;
     club.send("Ann", &first).await;
     let before = club.visit("Cy").await;
@@ -321,7 +321,7 @@ async fn a_new_text_resolves_only_what_changed_and_languages_share_the_members()
 
 #[tokio::test]
 async fn sealing_leaves_only_the_texts_that_are_listed_as_not_sealable() {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let call = Action::Call {
         contract: club.address.clone(),
         msg: b"{}".into(),
@@ -380,7 +380,7 @@ async fn the_reason_for_a_payment_from_an_allowance_is_published_from_the_contra
     let mut rules = charter(3);
     let role = serde_json::json!({ "name": "buyer", "allowance": { "amount": { "amount": "50", "denom": "ustake" }, "period": 30 * DAY } });
     rules.roles.push(serde_json::from_value(role).unwrap());
-    let club = Club::with(rules).await;
+    let club = Drafter::with(rules).await;
     let world = &club.world;
     let appoint = Action::Appoint {
         seat: SeatId(1),

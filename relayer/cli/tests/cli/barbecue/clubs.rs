@@ -58,14 +58,14 @@ impl Terminal {
     }
 }
 
-pub struct Club<'t> {
+pub struct TerminalClub<'t> {
     terminal: &'t Terminal,
     pub address: String,
     /// The names of the members' keys. The first is the founder's.
     members: &'t [&'t str],
 }
 
-impl<'t> Club<'t> {
+impl<'t> TerminalClub<'t> {
     /// Creates a club from a spreadsheet, and has everybody join. Every second member has an Ethereum key.
     pub fn found(terminal: &'t Terminal, link: &str, name: &str, members: &'t [&'t str]) -> Self {
         Self::found_with(terminal, &format!("--link {link}"), name, members)

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::clubs::{Club, text};
+use super::clubs::{TerminalClub, text};
 use crate::cli::harness::assert_has;
 
 fn in_days(days: i64) -> String {
@@ -11,7 +11,7 @@ fn in_days(days: i64) -> String {
     at.unwrap().to_rfc3339()
 }
 
-pub fn move_and_cancel(club: &Club<'_>) {
+pub fn move_and_cancel(club: &TerminalClub<'_>) {
     let called = club.json(&format!(
         "meeting call CLUB Assembly --at {} --place Hall --topic Report",
         in_days(20)
@@ -49,7 +49,7 @@ pub fn move_and_cancel(club: &Club<'_>) {
     assert!(club.json("meeting rules CLUB")["proposal"].is_u64());
 }
 
-pub fn enter_afterwards(club: &Club<'_>) {
+pub fn enter_afterwards(club: &TerminalClub<'_>) {
     let held = club.json(&format!(
         "meeting call CLUB Picnic --at {} --already-held",
         in_days(-2)

@@ -1,10 +1,10 @@
 //! Two private clubs start oversight from the command line.
 
-use super::clubs::{Club, text};
+use super::clubs::{TerminalClub, text};
 use crate::cli::harness::assert_has;
 
 /// The funders offer to review the team's payments, and each group decides once.
-pub fn start(funders: &Club<'_>, team: &Club<'_>) {
+pub fn start(funders: &TerminalClub<'_>, team: &TerminalClub<'_>) {
     let plan = funders.json("venture oversight CLUB --of Gardeners --days 10 --funders");
     assert_eq!(plan["partners"][1]["side"], "team");
     assert_has(&text(&plan["terms"][0]), &["waits 10 days"]);

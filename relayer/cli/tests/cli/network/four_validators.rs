@@ -12,7 +12,7 @@ use crate::cli::harness::{Daemon, assert_has};
 
 const COMMENT: &str = "The lake is warm in June";
 
-struct Venture {
+struct Addresses {
     swim: String,
     hikers: String,
     committee: String,
@@ -25,7 +25,7 @@ struct Venture {
 fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     let home = Home::new();
     let site = home.serve();
-    let venture = Venture::start(&home, &site.addresses.api);
+    let venture = Addresses::start(&home, &site.addresses.api);
     let mut ria = visit(&site.addresses.api, "Ria");
     let timeline = venture.picnic_timeline(&mut ria);
     // Killed and not stopped, so the export has to complete the journal.
@@ -110,7 +110,7 @@ fn export(home: &Home) -> Network {
     network
 }
 
-impl Venture {
+impl Addresses {
     /// Founds the groups, pays for one joint proposal, and leaves a second one half voted.
     fn start(home: &Home, url: &str) -> Self {
         let seat = |name: &str, wallet: String| format!("{name}={wallet}");

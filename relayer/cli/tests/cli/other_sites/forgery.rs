@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
 use super::{download_vote, download_vote_as, form, found_public, url, verify};
-use crate::cli::barbecue::clubs::{Club, text};
+use crate::cli::barbecue::clubs::{TerminalClub, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{CommandOutput, assert_has};
 use crate::cli::serve::site::Site;
@@ -93,7 +93,7 @@ fn check_from_the_bakery(town: &Site, honest: &Value, at_the_farm: &[&str]) {
 }
 
 /// A member of the farm checks the vote of the bakery, which shares the joint group's site, and the farm's own record.
-fn check_from_the_farm(town: &Site, country: &Site, farm: &Club<'_>, page: &str) {
+fn check_from_the_farm(town: &Site, country: &Site, farm: &TerminalClub<'_>, page: &str) {
     let secret = text(&farm.json("keys export bea")["secret"]);
     let wallet = EthereumSigner::from_mnemonic(&secret.into()).unwrap();
     let mut bea = Visitor::signed_in(&text(&country.started["url"]), &wallet);

@@ -2,7 +2,7 @@
 
 use super::releases::released;
 use super::{form, found};
-use crate::cli::barbecue::clubs::{Club, text};
+use crate::cli::barbecue::clubs::{TerminalClub, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::binary;
 use crate::cli::serve::site::Site;
@@ -46,7 +46,7 @@ fn a_holder_on_the_last_release_shares_a_cost_after_closing() {
 }
 
 /// The Hikers' site has the venture. `old` is the position of the released site.
-fn with_venture(old: usize, terms: &str, story: impl FnOnce(&[Club<'_>; 2], &[String; 2])) {
+fn with_venture(old: usize, terms: &str, story: impl FnOnce(&[TerminalClub<'_>; 2], &[String; 2])) {
     let mut binaries = [binary(), binary()];
     binaries[old] = released();
     let sites = binaries.map(Site::start_binary);
@@ -64,14 +64,18 @@ fn with_venture(old: usize, terms: &str, story: impl FnOnce(&[Club<'_>; 2], &[St
     story(&clubs, &ventures);
 }
 
-fn record_share([hikers, swimmers]: &[Club<'_>; 2], [venture, copy]: &[String; 2], cents: &str) {
+fn record_share(
+    [hikers, swimmers]: &[TerminalClub<'_>; 2],
+    [venture, copy]: &[String; 2],
+    cents: &str,
+) {
     let share = text(&swimmers.item(copy, "transfers", cents)["id"]);
     swimmers.json(&format!("books record-transfer {copy} {share}"));
     hikers.confirm(venture, cents);
 }
 
 /// The Swimmers had the only share, so an earlier cost is all theirs.
-fn charge_after_leaving(clubs: &[Club<'_>; 2], [venture, copy]: &[String; 2]) {
+fn charge_after_leaving(clubs: &[TerminalClub<'_>; 2], [venture, copy]: &[String; 2]) {
     let [hikers, swimmers] = clubs;
     swimmers.json(&format!("books leave CLUB {copy}"));
     swimmers.decide();
@@ -98,7 +102,7 @@ fn charge_after_leaving(clubs: &[Club<'_>; 2], [venture, copy]: &[String; 2]) {
     assert_both_see_refund(hikers, swimmers, "21000");
 }
 
-fn assert_both_see_refund(holder: &Club<'_>, partner: &Club<'_>, cents: &str) {
+fn assert_both_see_refund(holder: &TerminalClub<'_>, partner: &TerminalClub<'_>, cents: &str) {
     for (club, list) in [(holder, "to_pay"), (partner, "transfers")] {
         assert_eq!(club.item("CLUB", list, cents)["amount"], cents);
     }

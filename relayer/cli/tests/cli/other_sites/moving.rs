@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::spare_keys::reconnected;
 use super::{form, found};
-use crate::cli::barbecue::clubs::{Club, text};
+use crate::cli::barbecue::clubs::{TerminalClub, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
 use crate::cli::serve::site::Site;
@@ -40,8 +40,8 @@ fn one_host_gives_the_other_sites_new_address() {
 
     let in_town = reconnected(in_town, &town);
     let in_country = reconnected(in_country, &country);
-    let bakery = Club::existing(&in_town, &addresses[0], &["ann", "abe"]);
-    let farm = Club::existing(&in_country, &addresses[1], &["ben", "bea"]);
+    let bakery = TerminalClub::existing(&in_town, &addresses[0], &["ann", "abe"]);
+    let farm = TerminalClub::existing(&in_country, &addresses[1], &["ben", "bea"]);
     bakery.json(&format!("propose CLUB --upstream {venture} --title Van"));
     bakery.agree();
     farm.agree();

@@ -6,7 +6,7 @@ use harness::wait::eventually;
 use serde_json::{Value, json};
 
 use super::{download_vote_as, found, found_public, url, verify};
-use crate::cli::barbecue::clubs::{Club, text};
+use crate::cli::barbecue::clubs::{TerminalClub, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
 use crate::cli::serve::site::Site;
@@ -14,7 +14,7 @@ use crate::cli::serve::site::Site;
 const RECOUNTED: &str = "counted the ballots";
 
 /// Returns the address by which the funders' site knows the team.
-fn start_oversight(funders: &Club<'_>, team: &Club<'_>) -> String {
+fn start_oversight(funders: &TerminalClub<'_>, team: &TerminalClub<'_>) -> String {
     let plan = funders.json("venture oversight CLUB --of Gardeners");
     team.json(&format!("venture accept CLUB {}", plan["links"][0]["link"]));
     for club in [funders, team] {

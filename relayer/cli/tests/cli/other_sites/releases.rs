@@ -10,7 +10,7 @@ use test_support::program::{CommandOutput, named_by};
 use super::hosting::wait_until_in_step;
 use super::spare_keys::reconnected;
 use super::{form, found};
-use crate::cli::barbecue::clubs::{Club, text};
+use crate::cli::barbecue::clubs::{TerminalClub, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{assert_has, binary};
 use crate::cli::serve::site::Site;
@@ -48,11 +48,11 @@ fn wait_for_finding(site: &Site, finding: &str) -> String {
     })
 }
 
-fn wait_for_text(club: &Club<'_>, line: &str, wanted: &str) {
+fn wait_for_text(club: &TerminalClub<'_>, line: &str, wanted: &str) {
     eventually(line, || club.text(line).contains(wanted).then_some(()));
 }
 
-fn pay(swimmers: &Club<'_>, cents: &str, payee: &str) {
+fn pay(swimmers: &TerminalClub<'_>, cents: &str, payee: &str) {
     let payment = swimmers.item("CLUB", "to_pay", cents);
     assert_has(&text(&payment["payee"]), &[payee]);
     let status = swimmers.json(&format!(
@@ -104,8 +104,8 @@ fn work_together(binaries: [PathBuf; 2], old: usize) {
     sites[old].wait_until_ready();
     let in_town = reconnected(in_town, &sites[0]);
     let at_lake = reconnected(at_lake, &sites[1]);
-    let hikers = Club::existing(&in_town, &addresses[0], &HIKERS);
-    let swimmers = Club::existing(&at_lake, &addresses[1], &SWIMMERS);
+    let hikers = TerminalClub::existing(&in_town, &addresses[0], &HIKERS);
+    let swimmers = TerminalClub::existing(&at_lake, &addresses[1], &SWIMMERS);
     swimmers.agree();
     pay(&swimmers, "30000", "The Reeds");
     wait_for_text(&hikers, &format!("books export {venture}"), "TX-30000");

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::hosting::wait_until_in_step;
 use super::{form, found};
-use crate::cli::barbecue::clubs::{Club, Terminal, text};
+use crate::cli::barbecue::clubs::{Terminal, TerminalClub, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
 use crate::cli::serve::site::Site;
@@ -86,8 +86,8 @@ fn both_sites_lose_their_passphrase_and_continue_with_a_spare_key() {
 
     let in_town = reconnected(in_town, &town);
     let in_country = reconnected(in_country, &country);
-    let bakery = Club::existing(&in_town, &addresses[0], &["ann", "abe"]);
-    let farm = Club::existing(&in_country, &addresses[1], &["ben", "bea"]);
+    let bakery = TerminalClub::existing(&in_town, &addresses[0], &["ann", "abe"]);
+    let farm = TerminalClub::existing(&in_country, &addresses[1], &["ben", "bea"]);
     bakery.json(&format!("propose CLUB --upstream {venture} --title Van"));
     bakery.agree();
     farm.agree();

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::site::{Site, Voter};
 use super::{club, text};
-use crate::cli::barbecue::clubs::{Club, Terminal};
+use crate::cli::barbecue::clubs::{Terminal, TerminalClub};
 use crate::cli::harness::{CommandOutput, assert_has, program};
 
 const PAGE: usize = 4096;
@@ -31,7 +31,7 @@ fn private_club(site: &Site) -> (Terminal, String) {
     let url = text(&site.started["url"]);
     let terminal = Terminal::new(format!("{url}/rpc"), url);
     let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
-    let address = Club::found(&terminal, &link, "Hikers", &["hana", "hugo"]).address;
+    let address = TerminalClub::found(&terminal, &link, "Hikers", &["hana", "hugo"]).address;
     (terminal, address)
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::computer::Computer;
 use super::site::{Site, Voter};
 use super::text;
-use crate::cli::barbecue::clubs::Club;
+use crate::cli::barbecue::clubs::TerminalClub;
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
 
@@ -371,7 +371,7 @@ fn a_stake_counts_only_once_members_have_had_a_week_to_contest_it() {
     let site = Site::start_on(&computer);
     let terminal = terminal_for(&site);
     let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
-    let club = Club::found(&terminal, &link, "Garden", &["gia", "maya"]);
+    let club = TerminalClub::found(&terminal, &link, "Garden", &["gia", "maya"]);
     club.json_as(1, "books stake pay-in CLUB 2 500 USD");
     club.json("books stake confirm CLUB 2");
     computer.sleep_for_days(8);

@@ -11,13 +11,13 @@ use harness::builders::{DENOM, charter, member, signer};
 use harness::world::{DAY, World};
 
 /// Ann, Bob and Cy, who have accounts, and Eve, who has no payout address.
-struct Club {
+struct Claimants {
     world: World,
     group: String,
     relay: Relayer,
 }
 
-impl Club {
+impl Claimants {
     async fn with(charter: CharterSpec) -> Self {
         let names = [
             "founder",
@@ -70,7 +70,7 @@ impl Club {
 
 #[tokio::test]
 async fn a_leaver_gets_her_stake_once() {
-    let club = Club::with(charter(3)).await;
+    let club = Claimants::with(charter(3)).await;
     club.pay_in("Ann", &ExecuteMsg::Stake {}, 30).await;
     club.pay_in("Bob", &ExecuteMsg::Stake {}, 700).await;
     assert_eq!(club.holds().await, 730);
@@ -86,7 +86,7 @@ async fn a_leaver_gets_her_stake_once() {
 async fn funders_get_their_shares_when_a_cycle_ends_and_a_new_payout_address_is_waited_for() {
     let charter = charter(3);
     let notice = charter.key_notice.0;
-    let club = Club::with(charter).await;
+    let club = Claimants::with(charter).await;
     let world = &club.world;
     for (name, amount) in [("Ann", 100), ("Bob", 300)] {
         club.pay_in(name, &ExecuteMsg::Stake {}, amount).await;
@@ -126,7 +126,7 @@ async fn a_deposit_returns_when_its_proposal_is_executed_or_runs_out_of_time() {
     charter.procedures[0].proposers = Proposers::Anybody {
         deposit: coin(50, DENOM),
     };
-    let club = Club::with(charter).await;
+    let club = Claimants::with(charter).await;
     for title in ["Passes", "Is ignored"] {
         let proposal = ProposalSpec {
             title: title.to_owned(),

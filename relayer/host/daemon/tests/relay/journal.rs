@@ -18,7 +18,7 @@ use folkmoot_rules::{Choice, Outcome, ProposalId, SeatId, Status};
 use harness::builders::{charter, member, signer, spend};
 use harness::world::{DAY, World};
 
-struct Club {
+struct FollowedGroup {
     world: World,
     group: String,
 }
@@ -29,7 +29,7 @@ struct Kept {
     groups: BTreeSet<String>,
 }
 
-impl Club {
+impl FollowedGroup {
     /// Creates a group of Ann, Bea and Cy, with 100 coins.
     async fn founded() -> Self {
         let world = World::with(&["founder", "club's relayer", "Ann", "Bea", "Cy"]).await;
@@ -119,7 +119,7 @@ fn movements(group: &Group) -> Vec<String> {
 
 #[tokio::test]
 async fn events_have_both_names_and_only_coins_that_moved_are_movements() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let mut kept = club.journal("live", &club.world.client).await;
     kept.group().await;
     let (paid, unpaid) = (club.pays(30).await, club.pays(500).await);
@@ -190,7 +190,7 @@ async fn events_have_both_names_and_only_coins_that_moved_are_movements() {
 
 #[tokio::test]
 async fn history_is_read_with_or_without_an_index_and_gaps_are_reported() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     club.idles().await;
     let below = club.world.client.status().await.unwrap().height;
     club.pays(30).await;
@@ -220,7 +220,7 @@ async fn history_is_read_with_or_without_an_index_and_gaps_are_reported() {
 
 #[tokio::test]
 async fn catching_up_waits_for_a_block_that_the_node_is_still_executing() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let head = club.world.client.status().await.unwrap().height;
     let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
     let client = Client::connect(&proxy.url()).await.unwrap();
@@ -238,7 +238,7 @@ async fn catching_up_waits_for_a_block_that_the_node_is_still_executing() {
 #[tokio::test]
 async fn rolled_back_events_stay_in_the_journal_but_leave_the_read_models() {
     for grows_beyond in [false, true] {
-        let club = Club::founded().await;
+        let club = FollowedGroup::founded().await;
         let mut kept = club.journal("live", &club.world.client).await;
         kept.group().await;
         let snapshot = club.world.snapshot().await;
@@ -276,7 +276,7 @@ async fn rolled_back_events_stay_in_the_journal_but_leave_the_read_models() {
 
 #[tokio::test]
 async fn a_check_records_differences_and_a_running_relayer_reloads() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let proposal = club.pays(30).await;
     let mut first = club.journal("live", &club.world.client).await;
     first.group().await;
@@ -319,7 +319,7 @@ async fn a_check_records_differences_and_a_running_relayer_reloads() {
 
 #[tokio::test]
 async fn non_voters_come_from_the_electorate_and_an_unreadable_group_blocks_no_other() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
     club.world.vote("Ann", &club.group, open, Choice::Yes).await;
     club.decides(Action::AdmitSeat {
@@ -351,7 +351,7 @@ async fn non_voters_come_from_the_electorate_and_an_unreadable_group_blocks_no_o
 
 #[tokio::test]
 async fn a_record_that_was_changed_does_not_fit_its_receipt() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let proposal = club.pays(30).await;
     let mut kept = club.journal("live", &club.world.client).await;
     let group = kept.group().await;
@@ -387,7 +387,7 @@ async fn a_record_that_was_changed_does_not_fit_its_receipt() {
 
 #[tokio::test]
 async fn coins_that_moved_without_a_trace_are_listed_as_unexplained_and_a_check_says_so() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
     let client = Client::connect(&proxy.url()).await.unwrap();
     let mut kept = club.journal("live", &client).await;
@@ -431,7 +431,7 @@ async fn coins_that_moved_without_a_trace_are_listed_as_unexplained_and_a_check_
 
 #[tokio::test]
 async fn a_proposal_that_can_not_be_decoded_is_named_until_it_can() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let id = club.world.propose("Ann", &club.group, "New", vec![]).await;
     let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
     let client = Client::connect(&proxy.url()).await.unwrap();
@@ -456,7 +456,7 @@ async fn a_proposal_that_can_not_be_decoded_is_named_until_it_can() {
 
 #[tokio::test]
 async fn a_movement_cache_outlasts_a_proposal_but_not_a_payment() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let mut kept = club.journal("journal", &club.world.client).await;
     let cache = MovementCache::default();
     let first = cache.get(&*kept.group().await, <[_]>::len);

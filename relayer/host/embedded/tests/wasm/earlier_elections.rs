@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 const PERIOD: Seconds = Seconds::days(1);
 
-struct Club {
+struct Electorate {
     app: App,
     group: Addr,
     ballot_box: Addr,
@@ -23,7 +23,7 @@ fn account(seat: u32) -> Addr {
     MockApi::default().addr_humanize(&bytes.into()).unwrap()
 }
 
-impl Club {
+impl Electorate {
     /// Founds a group on the contracts of release 0.1.`patch`.
     fn released(patch: usize, rule: Rule) -> Self {
         let mut app = App::default();
@@ -151,7 +151,7 @@ impl Club {
 #[test]
 fn an_election_keeps_the_rules_that_it_began_under() {
     for (method, has_closed) in [("approval", false), ("scottish_stv", true)] {
-        let mut club = Club::released(1, Rule::majority());
+        let mut club = Electorate::released(1, Rule::majority());
         club.call(1, "board", method);
         if has_closed {
             club.vote(1);
@@ -170,7 +170,7 @@ fn an_election_keeps_the_rules_that_it_began_under() {
 
 #[test]
 fn a_boards_open_election_keeps_its_minimum_support_and_the_next_needs_only_a_majority() {
-    let mut club = Club::released(2, Rule::two_thirds());
+    let mut club = Electorate::released(2, Rule::two_thirds());
     club.give_powers();
     club.call(2, "board", "approval");
     club.request(

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_services::books::{ObligationKind, ObligationView, Role};
 
-use super::clubs::Club;
+use super::clubs::ClubName;
 
 /// What a statement says that a transfer was for. Unlike an ID, it is the same on both sites and after a restore.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -13,15 +13,15 @@ pub(super) struct Purpose {
     /// 0 for a partner's balance, whose amount changes.
     pub(super) approved: i64,
     /// `None` stands for somebody else, such as a supplier.
-    pub(super) from: Option<Club>,
-    pub(super) to: Option<Club>,
+    pub(super) from: Option<ClubName>,
+    pub(super) to: Option<ClubName>,
 }
 
 impl Purpose {
     pub(super) fn of(obligation: &ObligationView) -> Self {
         let club_in = |role| {
             let side = obligation.sides.iter().find(|side| side.role == role)?;
-            Some(Club::named(&side.account_holder.name))
+            Some(ClubName::named(&side.account_holder.name))
         };
         Self {
             kind: match obligation.kind {
@@ -42,28 +42,28 @@ impl Purpose {
 
 #[derive(Debug, Clone)]
 pub(super) struct Bank {
-    balances: BTreeMap<Club, i64>,
+    balances: BTreeMap<ClubName, i64>,
     /// An amount is negative if it went back to the payer.
     transfers: Vec<(Purpose, i64)>,
     /// The clubs whose treasurer has a statement to read.
-    pub(super) unread: BTreeSet<Club>,
+    pub(super) unread: BTreeSet<ClubName>,
 }
 
 impl Bank {
     pub(super) fn new(opening_balance: i64) -> Self {
         Self {
-            balances: Club::ALL.map(|club| (club, opening_balance)).into(),
+            balances: ClubName::ALL.map(|club| (club, opening_balance)).into(),
             transfers: Vec::new(),
             unread: BTreeSet::new(),
         }
     }
 
-    pub(super) fn balance(&self, club: Club) -> i64 {
+    pub(super) fn balance(&self, club: ClubName) -> i64 {
         self.balances[&club]
     }
 
     /// Adds income, or takes a charge if the amount is negative.
-    pub(super) fn add(&mut self, club: Club, amount: i64) {
+    pub(super) fn add(&mut self, club: ClubName, amount: i64) {
         *self.balances.get_mut(&club).unwrap() += amount;
     }
 
@@ -79,7 +79,7 @@ impl Bank {
     }
 
     /// Returns the sum on a club's own statement. The payer of a share may have sent parts of it to several holders.
-    pub(super) fn moved(&self, club: Club, purpose: Purpose) -> i64 {
+    pub(super) fn moved(&self, club: ClubName, purpose: Purpose) -> i64 {
         let is_own_share = purpose.kind == ObligationKind::Share && purpose.from == Some(club);
         let transfers = self.transfers.iter().filter(|(other, _)| {
             let to = if is_own_share { purpose.to } else { other.to };

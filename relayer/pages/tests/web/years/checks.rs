@@ -6,10 +6,10 @@ use folkmoot_services::paging::Paged;
 
 use super::History;
 use super::bank::Purpose;
-use super::clubs::{Club, cents};
+use super::clubs::{ClubName, cents};
 
 /// Describes what one club owes another, with the figures of both sides.
-fn debts_between(obligations: &[ObligationView], from: Club, to: Club) -> Vec<String> {
+fn debts_between(obligations: &[ObligationView], from: ClubName, to: ClubName) -> Vec<String> {
     let mut debts = Vec::new();
     for obligation in obligations {
         let purpose = Purpose::of(obligation);
@@ -33,9 +33,9 @@ impl History {
     /// Describes every debt between the clubs, and each partner's part.
     pub(super) async fn debts_and_parts(&self) -> Vec<String> {
         let mut all = Vec::new();
-        for from in Club::ALL {
+        for from in ClubName::ALL {
             let obligations = self.clubs.treasurer(from).obligations().await;
-            for to in Club::ALL {
+            for to in ClubName::ALL {
                 all.extend(debts_between(&obligations, from, to));
             }
         }
@@ -47,7 +47,7 @@ impl History {
 
     pub(super) async fn check_same_debts(&self) {
         let mut lists = Vec::new();
-        for club in Club::ALL {
+        for club in ClubName::ALL {
             lists.push((club, self.clubs.treasurer(club).obligations().await));
         }
         for (from, of_debtor) in &lists {
@@ -80,16 +80,16 @@ impl History {
         self.collect_dues().await;
         self.catch_up().await;
         self.pay_share_capital().await;
-        for club in Club::ALL {
+        for club in ClubName::ALL {
             self.check_nothing_is_left(club).await;
         }
-        for club in Club::ALL {
+        for club in ClubName::ALL {
             self.check_amounts(club).await;
             self.check_exports(club, stage).await;
         }
     }
 
-    pub(super) async fn check_nothing_is_left(&self, club: Club) {
+    pub(super) async fn check_nothing_is_left(&self, club: ClubName) {
         let mut open = self.clubs.treasurer(club).obligations().await;
         open.retain(|obligation| obligation.is_open);
         assert!(
@@ -102,7 +102,7 @@ impl History {
         }
     }
 
-    pub(super) async fn check_amounts(&self, club: Club) {
+    pub(super) async fn check_amounts(&self, club: ClubName) {
         let treasurer = self.clubs.treasurer(club);
         let books = treasurer.books(treasurer.home).await;
         let own = cents(books.balance);
@@ -126,10 +126,10 @@ impl History {
                 .partners
             {
                 let name = &partner.group.name;
-                if self.fair.partners().contains(&Club::named(name)) {
+                if self.fair.partners().contains(&ClubName::named(name)) {
                     assert_eq!(
                         cents(partner.refund),
-                        self.fair.part(Club::named(name)),
+                        self.fair.part(ClubName::named(name)),
                         "the {club:?} see an unfair part for the {name}"
                     );
                 }

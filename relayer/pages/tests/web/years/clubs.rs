@@ -18,13 +18,13 @@ use crate::{Browser, DAY, key_of};
 
 /// The Swimmers have their own site. The others share the venture's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Club {
+pub(super) enum ClubName {
     Hikers,
     Swimmers,
     Rowers,
 }
 
-impl Club {
+impl ClubName {
     pub(super) const ALL: [Self; 3] = [Self::Hikers, Self::Swimmers, Self::Rowers];
 
     pub(super) fn named(name: &str) -> Self {
@@ -44,10 +44,10 @@ pub(super) fn dollars(cents: i64) -> String {
 pub(super) struct Clubs {
     pub(super) sites: TwoSites,
     rowers: String,
-    /// In the order of [`Club::ALL`]. A club's first member keeps its books, and represents it.
+    /// In the order of [`ClubName::ALL`]. A club's first member keeps its books, and represents it.
     pub(super) members: [[Browser; 3]; 3],
     /// A club whose members do nothing.
-    pub(super) silent: Option<Club>,
+    pub(super) silent: Option<ClubName>,
 }
 
 #[derive(Clone, Copy)]
@@ -88,7 +88,7 @@ impl Parts for Clubs {
 
 impl Clubs {
     /// Each club has $1,000. The Hikers and the Swimmers have agreed to [`TERMS`], and haven't paid in.
-    pub(super) async fn with_venture(holder: Club) -> Self {
+    pub(super) async fn with_venture(holder: ClubName) -> Self {
         static SETUPS: [Setup; 2] = [Setup::new(), Setup::new()];
         let build = move || async move {
             let (mut sites, mut members) = TwoSites::with_clubs().await;
@@ -113,12 +113,12 @@ impl Clubs {
         }
     }
 
-    pub(super) fn member(&self, club: Club, number: usize) -> Member<'_> {
+    pub(super) fn member(&self, club: ClubName, number: usize) -> Member<'_> {
         let TwoSites { town, country } = &self.sites;
         let (site, home) = match club {
-            Club::Hikers => (town, &town.hikers),
-            Club::Swimmers => (country, &country.swimmers),
-            Club::Rowers => (town, &self.rowers),
+            ClubName::Hikers => (town, &town.hikers),
+            ClubName::Swimmers => (country, &country.swimmers),
+            ClubName::Rowers => (town, &self.rowers),
         };
         Member {
             site,
@@ -128,12 +128,12 @@ impl Clubs {
         }
     }
 
-    pub(super) fn treasurer(&self, club: Club) -> Member<'_> {
+    pub(super) fn treasurer(&self, club: ClubName) -> Member<'_> {
         self.member(club, 0)
     }
 
-    pub(super) fn active(&self) -> Vec<Club> {
-        Club::ALL
+    pub(super) fn active(&self) -> Vec<ClubName> {
+        ClubName::ALL
             .into_iter()
             .filter(|club| Some(*club) != self.silent)
             .collect()
@@ -190,7 +190,7 @@ impl Clubs {
     }
 
     /// Has two members vote on the club's oldest open proposal. Returns false if they have nothing to vote on.
-    pub(super) async fn vote(&self, club: Club, choice: &str) -> bool {
+    pub(super) async fn vote(&self, club: ClubName, choice: &str) -> bool {
         let first = self.treasurer(club);
         let open: Paged<ProposalSummary> = first.get(first.home, "proposals?state=open").await;
         let mut open = open.items.into_iter();
@@ -213,7 +213,7 @@ impl Clubs {
                 .await;
         }
         match club {
-            Club::Hikers if self.silent.is_none() => Box::pin(first.site.club.settles()).await,
+            ClubName::Hikers if self.silent.is_none() => Box::pin(first.site.club.settles()).await,
             _ => self.sync().await,
         }
         true

@@ -7,11 +7,11 @@ use jiff::civil::Date;
 use serde_json::{Value, json};
 
 use super::History;
-use super::clubs::{Club, cents};
+use super::clubs::{ClubName, cents};
 
 /// The model of the members' accounts, in cents.
 pub(super) struct Dues {
-    club: Club,
+    club: ClubName,
     /// Each monthly rate with its first day, oldest first.
     rates: Vec<(Date, i64)>,
     paid: [i64; 3],
@@ -19,7 +19,7 @@ pub(super) struct Dues {
 }
 
 impl Dues {
-    pub(super) const fn of(club: Club) -> Self {
+    pub(super) const fn of(club: ClubName) -> Self {
         Self {
             club,
             rates: Vec::new(),
@@ -29,7 +29,7 @@ impl Dues {
     }
 
     /// Returns the dues and the share capital that a club has received.
-    pub(super) fn received_by(&self, club: Club) -> (i64, i64) {
+    pub(super) fn received_by(&self, club: ClubName) -> (i64, i64) {
         if club == self.club {
             (self.paid.iter().sum(), self.capital)
         } else {

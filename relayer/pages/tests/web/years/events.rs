@@ -5,7 +5,7 @@ use folkmoot_services::paging::Paged;
 use serde_json::json;
 
 use super::History;
-use super::clubs::{Club, Member, cents};
+use super::clubs::{ClubName, Member, cents};
 
 /// What a payment leaves in the account for the bank's charges, in cents.
 const RESERVE: i64 = 3_000;
@@ -13,7 +13,8 @@ const RESERVE: i64 = 3_000;
 impl History {
     pub(super) async fn live_through_event(&mut self) {
         let partners = self.fair.partners();
-        let can_invite = partners.contains(&Club::Hikers) && !partners.contains(&Club::Rowers);
+        let can_invite =
+            partners.contains(&ClubName::Hikers) && !partners.contains(&ClubName::Rowers);
         match self.dice.below(16) {
             0..=3 if can_invite && !self.has_been_refused => Box::pin(self.invite_rowers()).await,
             3 | 4 if partners.len() > 1 => Box::pin(self.leave()).await,
@@ -39,8 +40,8 @@ impl History {
         member.books(member.venture).await.joint.unwrap()
     }
 
-    pub(super) async fn holder(&self) -> Club {
-        Club::named(&self.summary().await.account_holder.name)
+    pub(super) async fn holder(&self) -> ClubName {
+        ClubName::named(&self.summary().await.account_holder.name)
     }
 
     /// Returns a price that the venture can pay, if it has enough money.

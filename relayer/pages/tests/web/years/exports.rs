@@ -5,14 +5,14 @@ use std::path::PathBuf;
 use folkmoot_services::books::YearReport;
 
 use super::History;
-use super::clubs::{Club, dollars};
+use super::clubs::{ClubName, dollars};
 
 /// The year in which every history begins.
 const FIRST_YEAR: i16 = 2026;
 
 impl History {
     /// Returns a club's reports, newest first.
-    async fn reports(&self, club: Club) -> Vec<YearReport> {
+    async fn reports(&self, club: ClubName) -> Vec<YearReport> {
         let treasurer = self.clubs.treasurer(club);
         let latest: YearReport = treasurer.get(treasurer.home, "books/report").await;
         let this_year: i16 = latest.first_day[..4].parse().unwrap();
@@ -28,7 +28,7 @@ impl History {
     }
 
     /// Sums the rows that a club's `bank.csv` classifies as spending.
-    async fn spending_at_bank(&self, club: Club) -> i64 {
+    async fn spending_at_bank(&self, club: ClubName) -> i64 {
         let treasurer = self.clubs.treasurer(club);
         let path = format!("/groups/{}/books?table=bank&format=csv", treasurer.home);
         let mut tab = treasurer.new_tab();
@@ -43,7 +43,7 @@ impl History {
         total
     }
 
-    pub(super) async fn check_exports(&self, club: Club, stage: &str) {
+    pub(super) async fn check_exports(&self, club: ClubName, stage: &str) {
         let reports = self.reports(club).await;
         let sum = |figure: fn(&YearReport) -> i64| reports.iter().map(figure).sum::<i64>();
         let (dues, capital) = self.dues.received_by(club);

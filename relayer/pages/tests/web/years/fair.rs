@@ -4,11 +4,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::clubs::Club;
+use super::clubs::ClubName;
 
 #[derive(Debug)]
 struct Partner {
-    club: Club,
+    club: ClubName,
     /// Its first share.
     ratio: i64,
     /// Its part at the last change of partners, and the shares that it has approved since.
@@ -18,7 +18,7 @@ struct Partner {
 #[derive(Debug)]
 pub(super) struct Fair {
     /// Each club's money outside the venture.
-    own: BTreeMap<Club, i64>,
+    own: BTreeMap<ClubName, i64>,
     /// In the order in which they joined.
     partners: Vec<Partner>,
     /// The venture's income less its costs since the last change of partners.
@@ -43,9 +43,9 @@ fn add_by_ratio(parts: &mut [i64], amount: i64, ratio: &[i64]) {
 }
 
 impl Fair {
-    pub(super) fn new(opening_balance: i64, shares: &[(Club, i64)]) -> Self {
+    pub(super) fn new(opening_balance: i64, shares: &[(ClubName, i64)]) -> Self {
         let mut fair = Self {
-            own: Club::ALL.map(|club| (club, opening_balance)).into(),
+            own: ClubName::ALL.map(|club| (club, opening_balance)).into(),
             partners: Vec::new(),
             result: 0,
         };
@@ -55,19 +55,19 @@ impl Fair {
         fair
     }
 
-    pub(super) fn partners(&self) -> Vec<Club> {
+    pub(super) fn partners(&self) -> Vec<ClubName> {
         self.partners.iter().map(|partner| partner.club).collect()
     }
 
-    pub(super) fn own(&self, club: Club) -> i64 {
+    pub(super) fn own(&self, club: ClubName) -> i64 {
         self.own[&club]
     }
 
-    pub(super) fn part(&self, club: Club) -> i64 {
+    pub(super) fn part(&self, club: ClubName) -> i64 {
         self.parts()[self.place_of(club)]
     }
 
-    pub(super) fn add_own(&mut self, club: Club, amount: i64) {
+    pub(super) fn add_own(&mut self, club: ClubName, amount: i64) {
         *self.own.get_mut(&club).unwrap() += amount;
     }
 
@@ -76,13 +76,13 @@ impl Fair {
         self.result += amount;
     }
 
-    pub(super) fn pay_in(&mut self, club: Club, amount: i64) {
+    pub(super) fn pay_in(&mut self, club: ClubName, amount: i64) {
         let place = self.place_of(club);
         self.partners[place].capital += amount;
         self.add_own(club, -amount);
     }
 
-    pub(super) fn join(&mut self, club: Club, share: i64) {
+    pub(super) fn join(&mut self, club: ClubName, share: i64) {
         self.end_period();
         self.partners.push(Partner {
             club,
@@ -92,7 +92,7 @@ impl Fair {
         self.pay_in(club, share);
     }
 
-    pub(super) fn leave(&mut self, club: Club) {
+    pub(super) fn leave(&mut self, club: ClubName) {
         self.end_period();
         let partner = self.partners.remove(self.place_of(club));
         self.add_own(club, partner.capital);
@@ -105,7 +105,7 @@ impl Fair {
         }
     }
 
-    fn place_of(&self, club: Club) -> usize {
+    fn place_of(&self, club: ClubName) -> usize {
         self.partners
             .iter()
             .position(|partner| partner.club == club)

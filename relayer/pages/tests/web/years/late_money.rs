@@ -4,7 +4,7 @@ use folkmoot_services::books::joint_steps::VentureBalances;
 use serde_json::json;
 
 use super::History;
-use super::clubs::{Club, cents};
+use super::clubs::{ClubName, cents};
 
 impl History {
     /// Returns an amount from 1,000 to `most`, unless `most` is too small.
@@ -46,7 +46,7 @@ impl History {
     }
 
     /// A former holder has passed the money on to this one.
-    pub(super) async fn record_overlooked(&mut self, holder: Club) {
+    pub(super) async fn record_overlooked(&mut self, holder: ClubName) {
         let Some((amount, date)) = self.unrecorded.take() else {
             return;
         };
@@ -71,7 +71,7 @@ impl History {
     }
 
     /// A sole partner's entry counts after 30 days.
-    pub(super) async fn record_after_closing(&mut self, holder: Club) {
+    pub(super) async fn record_after_closing(&mut self, holder: ClubName) {
         if self.unrecorded.is_some() {
             self.catch_up().await;
             self.record_overlooked(holder).await;
@@ -80,7 +80,7 @@ impl History {
         }
     }
 
-    pub(super) async fn correct_books(&self, club: Club, venture: &str) -> bool {
+    pub(super) async fn correct_books(&self, club: ClubName, venture: &str) -> bool {
         let treasurer = self.clubs.treasurer(club);
         let view: VentureBalances = treasurer
             .get(venture, &format!("books/balances/{venture}"))
@@ -92,7 +92,7 @@ impl History {
     }
 
     /// A club that is about to leave records income that already counts, and its entry is discarded.
-    pub(super) async fn perhaps_record_twice(&mut self, leaver: Club) {
+    pub(super) async fn perhaps_record_twice(&mut self, leaver: ClubName) {
         let Some(amount) = self
             .late_amount(30_000)
             .filter(|_| self.late_dice.one_in(3))

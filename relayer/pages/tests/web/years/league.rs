@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use test_support::dice::Dice;
 
 use super::bank::Bank;
-use super::clubs::{Club, Member};
+use super::clubs::{ClubName, Member};
 use super::partners::propose_plan;
 use super::{CALM_SEED, History};
 
@@ -33,7 +33,9 @@ impl Member<'_> {
 impl History {
     /// Returns whether the venture has put a share into a league, whose money the Rowers hold.
     pub(super) async fn perhaps_nest(&mut self) -> bool {
-        if self.fair.partners() != [Club::Hikers, Club::Swimmers] || self.late_dice.one_in(3) {
+        if self.fair.partners() != [ClubName::Hikers, ClubName::Swimmers]
+            || self.late_dice.one_in(3)
+        {
             return false;
         }
         self.slow_payer = None;
@@ -47,8 +49,8 @@ impl History {
 
     async fn nest(&mut self, shares: [i64; 2], holder: usize) {
         println!("the venture puts {} into a league", shares[VENTURE]);
-        let hana = self.clubs.treasurer(Club::Hikers);
-        let ria = self.clubs.treasurer(Club::Rowers);
+        let hana = self.clubs.treasurer(ClubName::Hikers);
+        let ria = self.clubs.treasurer(ClubName::Rowers);
         let terms = json!({
             "name": LEAGUE,
             "share": shares[ROWERS].to_string(),
@@ -90,7 +92,7 @@ impl History {
         self.check_same_debts().await;
         self.catch_up().await;
         self.check_same_debts().await;
-        for club in Club::ALL {
+        for club in ClubName::ALL {
             self.check_nothing_is_left(club).await;
             self.check_amounts(club).await;
         }
@@ -102,7 +104,7 @@ async fn in_league(holder: usize) -> History {
     static SETUPS: [Setup; 2] = [Setup::new(), Setup::new()];
     static BANKS: [OnceLock<Bank>; 2] = [OnceLock::new(), OnceLock::new()];
     let build = move || async move {
-        let mut history = Box::pin(History::calm(Club::Swimmers, None)).await;
+        let mut history = Box::pin(History::calm(ClubName::Swimmers, None)).await;
         Box::pin(history.nest([5_000, 15_000], holder)).await;
         BANKS[holder].get_or_init(|| history.bank.clone());
         *history.clubs
@@ -111,7 +113,7 @@ async fn in_league(holder: usize) -> History {
     let mut history = History::with_clubs(CALM_SEED, Dice::new(CALM_SEED), clubs);
     history.bank = BANKS[holder].get().unwrap().clone();
     history.slow_payer = None;
-    history.fair.add_own(Club::Rowers, -5_000);
+    history.fair.add_own(ClubName::Rowers, -5_000);
     history
 }
 
@@ -122,14 +124,14 @@ async fn a_holder_on_another_site_settles_with_a_league_that_the_venture_has_lef
     Box::pin(history.check_after_league()).await;
 
     // The venture bears three quarters of an earlier cost, and learns nothing of later income.
-    let ria = history.clubs.treasurer(Club::Rowers);
+    let ria = history.clubs.treasurer(ClubName::Rowers);
     let league = ria.league().await;
     let cost = json!({ "amount": 4_000, "description": "Hall", "date": "2025-12-31" });
     ria.act(&league, "books/charges", cost).await;
-    history.bank.add(Club::Rowers, -4_000);
+    history.bank.add(ClubName::Rowers, -4_000);
     history.fair.add_joint(-3_000);
     Box::pin(history.check_after_league()).await;
-    let ria = history.clubs.treasurer(Club::Rowers);
+    let ria = history.clubs.treasurer(ClubName::Rowers);
     let income = json!({ "amount": 77_123, "description": "Regatta" });
     ria.act(&league, "books/income", income).await;
     history.clubs.sync().await;
@@ -152,13 +154,13 @@ async fn a_holder_on_another_site_hands_over_the_money_of_a_league_that_the_vent
 async fn a_holder_on_another_site_receives_a_leagues_refund_after_either_has_closed() {
     for closes_league in [true, false] {
         let mut history = Box::pin(in_league(ROWERS)).await;
-        let hana = history.clubs.treasurer(Club::Hikers);
+        let hana = history.clubs.treasurer(ClubName::Hikers);
         let league = hana.league().await;
         let close = json!({ "close": {} });
         if closes_league {
-            let ria = history.clubs.treasurer(Club::Rowers);
+            let ria = history.clubs.treasurer(ClubName::Rowers);
             Box::pin(history.adopt(ria, &league, close)).await;
-            history.fair.add_own(Club::Rowers, 5_000);
+            history.fair.add_own(ClubName::Rowers, 5_000);
         } else {
             Box::pin(history.adopt(hana, hana.venture, close)).await;
             history.fair.close();
@@ -172,15 +174,15 @@ async fn a_holder_on_another_site_receives_a_leagues_refund_after_either_has_clo
 #[ignore = "slow: a_holder_on_another_site_receives_a_leagues_refund_after_either_has_closed is the quick test"]
 async fn a_former_holder_on_another_site_keeps_its_paid_share_and_learns_of_no_later_refund() {
     let mut history = Box::pin(in_league(ROWERS)).await;
-    let league = history.clubs.treasurer(Club::Rowers).league().await;
-    history.vote_to_leave(Club::Swimmers).await;
-    history.fair.leave(Club::Swimmers);
+    let league = history.clubs.treasurer(ClubName::Rowers).league().await;
+    history.vote_to_leave(ClubName::Swimmers).await;
+    history.fair.leave(ClubName::Swimmers);
     history.catch_up().await;
     history.clubs.wait(1).await;
     Box::pin(history.leave_league()).await;
     Box::pin(history.check_after_league()).await;
 
-    let sam = history.clubs.treasurer(Club::Swimmers);
+    let sam = history.clubs.treasurer(ClubName::Swimmers);
     let mut debts = sam.obligations().await;
     debts.retain(|debt| debt.heading.contains(LEAGUE));
     let kinds: Vec<_> = debts.iter().map(|debt| debt.kind).collect();

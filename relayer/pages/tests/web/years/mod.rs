@@ -28,7 +28,7 @@ use futures::FutureExt;
 use test_support::dice::Dice;
 
 use self::bank::{Bank, Purpose};
-use self::clubs::{Club, Clubs};
+use self::clubs::{ClubName, Clubs};
 use self::dues::Dues;
 use self::fair::Fair;
 
@@ -58,24 +58,24 @@ struct History {
     /// Whether the Rowers have refused to join, so that nobody asks them again.
     has_been_refused: bool,
     /// A club that keeps its books, but puts off paying its shares.
-    slow_payer: Option<Club>,
+    slow_payer: Option<ClubName>,
     /// The amounts of the waiting entries that the bank never had.
     wrong_entries: Vec<i64>,
     /// The refunds that earlier changes of partners have caused.
     refunds: Vec<Purpose>,
     /// The clubs whose site has been restored.
-    restored: Vec<Club>,
+    restored: Vec<ClubName>,
 }
 
 impl History {
     async fn start(seed: u64) -> Self {
         let dice = Dice::new(seed);
-        let holder = dice.pick(&[Club::Hikers, Club::Swimmers]);
+        let holder = dice.pick(&[ClubName::Hikers, ClubName::Swimmers]);
         Self::with_holder(seed, dice, holder).await
     }
 
     /// Every club but the slow payer has paid its share, and nobody makes a mistake.
-    async fn calm(holder: Club, slow_payer: Option<Club>) -> Self {
+    async fn calm(holder: ClubName, slow_payer: Option<ClubName>) -> Self {
         let dice = Dice::new(CALM_SEED);
         let mut history = Box::pin(Self::with_holder(CALM_SEED, dice, holder)).await;
         history.slow_payer = slow_payer;
@@ -83,7 +83,7 @@ impl History {
         history
     }
 
-    async fn with_holder(seed: u64, dice: Dice, holder: Club) -> Self {
+    async fn with_holder(seed: u64, dice: Dice, holder: ClubName) -> Self {
         println!("the {holder:?} hold the account");
         Self::with_clubs(seed, dice, Clubs::with_venture(holder).await)
     }
@@ -92,12 +92,15 @@ impl History {
         Self {
             clubs: Box::new(clubs),
             bank: Bank::new(100_000),
-            fair: Fair::new(100_000, &[(Club::Hikers, 40_000), (Club::Swimmers, 20_000)]),
-            dues: Dues::of(dice.pick(&Club::ALL)),
+            fair: Fair::new(
+                100_000,
+                &[(ClubName::Hikers, 40_000), (ClubName::Swimmers, 20_000)],
+            ),
+            dues: Dues::of(dice.pick(&ClubName::ALL)),
             is_calm: seed.is_multiple_of(4),
             has_had_mishap: false,
             has_been_refused: false,
-            slow_payer: dice.maybe(dice.pick(&Club::ALL)),
+            slow_payer: dice.maybe(dice.pick(&ClubName::ALL)),
             wrong_entries: Vec::new(),
             refunds: Vec::new(),
             restored: Vec::new(),

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::History;
 use super::bank::Purpose;
-use super::clubs::{Club, Member, cents};
+use super::clubs::{ClubName, Member, cents};
 
 pub(super) async fn propose_plan(member: Member<'_>, group: &str, plan: &str) {
     let request = json!({ "representative": (group == member.home).then_some(1) });
@@ -31,7 +31,7 @@ impl History {
     /// A leaver that owes more than its part pays the others directly. That moves money from their parts to their own
     /// books, and doesn't change what they are worth.
     pub(super) async fn note_direct_debts(&mut self) {
-        for club in Club::ALL {
+        for club in ClubName::ALL {
             for obligation in self.clubs.treasurer(club).obligations().await {
                 let purpose = Purpose::of(&obligation);
                 if purpose.kind == ObligationKind::Refund
@@ -53,8 +53,8 @@ impl History {
         Box::pin(self.overlook_something()).await;
         let share = self.amount(5_000, 30_000);
         println!("the Rowers are invited with {share}");
-        let hana = self.clubs.treasurer(Club::Hikers);
-        let ria = self.clubs.treasurer(Club::Rowers);
+        let hana = self.clubs.treasurer(ClubName::Hikers);
+        let ria = self.clubs.treasurer(ClubName::Rowers);
         let plan = hana
             .post(
                 hana.venture,
@@ -74,16 +74,16 @@ impl History {
         self.clubs.decide().await;
         propose_plan(ria, ria.home, id).await;
         if self.dice.one_in(5) || share > cents(ria.books(ria.home).await.balance) {
-            self.clubs.vote(Club::Rowers, "no").await;
+            self.clubs.vote(ClubName::Rowers, "no").await;
             self.has_been_refused = true;
             return Box::pin(self.record_late()).await;
         }
         self.clubs.decide().await;
-        self.fair.join(Club::Rowers, share);
+        self.fair.join(ClubName::Rowers, share);
         self.finish_period().await;
     }
 
-    pub(super) async fn vote_to_leave(&self, club: Club) {
+    pub(super) async fn vote_to_leave(&self, club: ClubName) {
         println!("the {club:?} leave");
         let member = self.clubs.treasurer(club);
         let decision = json!({ "leave": { "venture": member.venture } });
@@ -141,7 +141,7 @@ impl History {
     pub(super) async fn fall_silent(&mut self) {
         self.catch_up().await;
         let club = self.dice.pick(&self.fair.partners());
-        let is_offline = club == Club::Swimmers && self.dice.one_in(2);
+        let is_offline = club == ClubName::Swimmers && self.dice.one_in(2);
         println!("the {club:?} fall silent (offline: {is_offline})");
         self.clubs.silent = Some(club);
         self.clubs.sites.country.set_connected(!is_offline).await;
@@ -169,7 +169,7 @@ impl History {
         let seat = seats
             .items
             .iter()
-            .find(|seat| Club::named(&seat.name) == club)
+            .find(|seat| ClubName::named(&seat.name) == club)
             .unwrap();
         self.propose(
             "remove",

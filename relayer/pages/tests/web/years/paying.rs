@@ -5,11 +5,11 @@ use serde_json::{Value, json};
 
 use super::History;
 use super::bank::Purpose;
-use super::clubs::Club;
+use super::clubs::ClubName;
 
-pub(super) fn side_of(obligation: &ObligationView, club: Club) -> Option<&SideView> {
+pub(super) fn side_of(obligation: &ObligationView, club: ClubName) -> Option<&SideView> {
     let mut sides = obligation.sides.iter();
-    sides.find(|side| Club::named(&side.account_holder.name) == club)
+    sides.find(|side| ClubName::named(&side.account_holder.name) == club)
 }
 
 pub(super) fn record(amount: i64) -> Value {
@@ -17,14 +17,14 @@ pub(super) fn record(amount: i64) -> Value {
 }
 
 impl History {
-    async fn own_obligation(&self, club: Club, id: &str) -> ObligationView {
+    async fn own_obligation(&self, club: ClubName, id: &str) -> ObligationView {
         let treasurer = self.clubs.treasurer(club);
         treasurer.obligation(treasurer.home, id).await
     }
 
     pub(super) async fn update(
         &self,
-        club: Club,
+        club: ClubName,
         obligation: &ObligationView,
         step: Value,
     ) -> ObligationView {
@@ -45,7 +45,12 @@ impl History {
     }
 
     /// Records a transfer, perhaps after a typing error that she takes back.
-    async fn record_transfer(&mut self, club: Club, mut obligation: ObligationView, amount: i64) {
+    async fn record_transfer(
+        &mut self,
+        club: ClubName,
+        mut obligation: ObligationView,
+        amount: i64,
+    ) {
         if self.has_mishap(8) {
             obligation = self
                 .update(club, &obligation, record(amount.abs() * 10))
@@ -64,7 +69,7 @@ impl History {
     }
 
     /// Records the money that has come in or come back. A payment that arrived whole needs only its entry.
-    pub(super) async fn read_statement(&mut self, club: Club) -> bool {
+    pub(super) async fn read_statement(&mut self, club: ClubName) -> bool {
         let mut has_worked = false;
         for obligation in self.clubs.treasurer(club).obligations().await {
             let Some(side) = side_of(&obligation, club) else {
@@ -87,7 +92,7 @@ impl History {
         has_worked
     }
 
-    async fn record_missing(&mut self, club: Club, obligation: ObligationView, amount: i64) {
+    async fn record_missing(&mut self, club: ClubName, obligation: ObligationView, amount: i64) {
         for earlier in &side_of(&obligation, club).unwrap().earlier {
             if self.own_obligation(club, &earlier.id).await.kind == ObligationKind::Lost {
                 self.update(
@@ -104,7 +109,7 @@ impl History {
     }
 
     /// Returns false if the money should be in this club's account, and her statement doesn't show it.
-    pub(super) async fn can_vouch_for(&self, club: Club, group: &str, id: &str) -> bool {
+    pub(super) async fn can_vouch_for(&self, club: ClubName, group: &str, id: &str) -> bool {
         let obligation = self.clubs.treasurer(club).obligation(group, id).await;
         let Some(side) = side_of(&obligation, club).filter(|side| side.role == Role::Payee) else {
             return true;
@@ -118,7 +123,7 @@ impl History {
     }
 
     /// Returns false if she pays nothing now.
-    pub(super) async fn pay(&mut self, club: Club, id: &str, warning: Option<String>) -> bool {
+    pub(super) async fn pay(&mut self, club: ClubName, id: &str, warning: Option<String>) -> bool {
         self.check_warning(warning.as_deref());
         let obligation = self.own_obligation(club, id).await;
         let purpose = Purpose::of(&obligation);
@@ -154,7 +159,7 @@ impl History {
     }
 
     /// Presses the button for a whole payment. Returns false if there is none.
-    async fn mark_as_paid(&self, club: Club, id: &str) -> bool {
+    async fn mark_as_paid(&self, club: ClubName, id: &str) -> bool {
         let treasurer = self.clubs.treasurer(club);
         let books = treasurer.books(treasurer.home).await;
         if books
@@ -180,7 +185,7 @@ impl History {
     }
 
     /// Pays the rest, returns an excess, or has a supplier return one.
-    pub(super) async fn sort_out(&mut self, club: Club, id: &str) -> bool {
+    pub(super) async fn sort_out(&mut self, club: ClubName, id: &str) -> bool {
         let all = self.clubs.treasurer(club).obligations().await;
         // One of her other tasks may have ended it.
         let Some(obligation) = all.into_iter().find(|obligation| obligation.id == id) else {

@@ -10,7 +10,7 @@ use harness::venture::{Backup, Venture};
 use serde_json::json;
 
 use super::History;
-use super::clubs::{Club, Clubs, cents};
+use super::clubs::{ClubName, Clubs, cents};
 use super::paying::{record, side_of};
 
 /// What happens between the backup and the restore.
@@ -18,18 +18,20 @@ use super::paying::{record, side_of};
 pub(super) enum Lost {
     Income(i64),
     Payment(i64),
-    Departure(Club),
+    Departure(ClubName),
 }
 
 impl Clubs {
     fn with_site_of<'a>(
         mut self: Box<Self>,
-        club: Club,
+        club: ClubName,
         change: impl AsyncFnOnce(Venture) -> Venture + 'a,
     ) -> LocalBoxFuture<'a, Box<Self>> {
         Box::pin(async move {
             match club {
-                Club::Swimmers => self.sites.country = Box::pin(change(self.sites.country)).await,
+                ClubName::Swimmers => {
+                    self.sites.country = Box::pin(change(self.sites.country)).await
+                }
                 _ => self.sites.town = Box::pin(change(self.sites.town)).await,
             }
             self
@@ -37,15 +39,15 @@ impl Clubs {
     }
 
     /// Records a restore as `folkmoot restore` does. That ends every session, so the members sign in again.
-    async fn record_restore(&mut self, host: Club, backup_at: u64) {
+    async fn record_restore(&mut self, host: ClubName, backup_at: u64) {
         let site = &self.treasurer(host).site.club;
         let source = site.config.pages_database().unwrap();
         let db = Database::open(source, &database::schema()).await.unwrap();
         restores::record(&db, backup_at..site.world.now().await, true)
             .await
             .unwrap();
-        for (club, members) in Club::ALL.into_iter().zip(&mut self.members) {
-            if (club == Club::Swimmers) == (host == Club::Swimmers) {
+        for (club, members) in ClubName::ALL.into_iter().zip(&mut self.members) {
+            if (club == ClubName::Swimmers) == (host == ClubName::Swimmers) {
                 for member in members {
                     member.sign_in("/my-data").await;
                 }
@@ -57,7 +59,7 @@ impl Clubs {
 impl History {
     /// Each site is restored at most once.
     pub(super) async fn lose_an_event(mut self) -> Self {
-        let host = self.dice.pick(&[Club::Hikers, Club::Swimmers]);
+        let host = self.dice.pick(&[ClubName::Hikers, ClubName::Swimmers]);
         if self.restored.contains(&host) {
             return self;
         }
@@ -69,9 +71,9 @@ impl History {
 
     /// The treasurers read their statements, and repeat whatever the restore has lost.
     pub(super) async fn recover(&mut self, lost: Lost) {
-        self.bank.unread.extend(Club::ALL);
+        self.bank.unread.extend(ClubName::ALL);
         Box::pin(self.repeat_if_missing(lost)).await;
-        self.bank.unread.extend(Club::ALL);
+        self.bank.unread.extend(ClubName::ALL);
         self.catch_up().await;
         self.note_direct_debts().await;
     }
@@ -79,7 +81,7 @@ impl History {
     /// Backs up a club's site, lives through `events`, and restores the backup.
     pub(super) async fn lose(
         mut self,
-        host: Club,
+        host: ClubName,
         events: impl AsyncFnOnce(&mut Self) -> Lost,
     ) -> (Self, Lost) {
         println!("the site of the {host:?} is backed up");
@@ -136,7 +138,7 @@ impl History {
             }
             Lost::Departure(club) => {
                 let mut partners = self.summary().await.partners.into_iter();
-                if partners.any(|partner| Club::named(&partner.group.name) == club) {
+                if partners.any(|partner| ClubName::named(&partner.group.name) == club) {
                     self.vote_to_leave(club).await;
                 }
             }
@@ -161,27 +163,29 @@ impl History {
 #[tokio::test]
 #[ignore = "slow: a_refund_is_paid_once_although_a_restore_lost_the_entry_behind_it is the quick test"]
 async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
-    let history = Box::pin(History::calm(Club::Hikers, None)).await;
+    let history = Box::pin(History::calm(ClubName::Hikers, None)).await;
     let earn_and_leave = async |history: &mut History| {
         history.change_joint_money(30_000).await;
         history
-            .record_entry(history.clubs.treasurer(Club::Hikers), 30_000)
+            .record_entry(history.clubs.treasurer(ClubName::Hikers), 30_000)
             .await;
         history.catch_up().await;
-        history.vote_to_leave(Club::Hikers).await;
-        let sam = history.clubs.treasurer(Club::Swimmers);
+        history.vote_to_leave(ClubName::Hikers).await;
+        let sam = history.clubs.treasurer(ClubName::Swimmers);
         let first = sam.books(sam.home).await.handovers.remove(0);
         let first = sam.obligation(sam.home, &first.id).await;
-        history.update(Club::Swimmers, &first, record(30_000)).await;
+        history
+            .update(ClubName::Swimmers, &first, record(30_000))
+            .await;
         history.clubs.sync().await;
-        Lost::Departure(Club::Hikers)
+        Lost::Departure(ClubName::Hikers)
     };
-    let (history, lost) = Box::pin(history.lose(Club::Hikers, earn_and_leave)).await;
+    let (history, lost) = Box::pin(history.lose(ClubName::Hikers, earn_and_leave)).await;
     Box::pin(history.repeat_if_missing(lost)).await;
-    let sam = history.clubs.treasurer(Club::Swimmers);
+    let sam = history.clubs.treasurer(ClubName::Swimmers);
     let repeated = sam.books(sam.home).await.handovers.remove(0);
     assert!(repeated.warning.is_some(), "{repeated:?}");
-    let hana = history.clubs.treasurer(Club::Hikers);
+    let hana = history.clubs.treasurer(ClubName::Hikers);
     let to_send = hana.books(hana.home).await.handovers.remove(0);
     assert!(to_send.warning.is_some(), "{to_send:?}");
     sam.act(
@@ -193,14 +197,14 @@ async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
     history.clubs.sync().await;
 
     let handover = sam.obligation(sam.home, &repeated.id).await;
-    let side = side_of(&handover, Club::Swimmers).unwrap();
+    let side = side_of(&handover, ClubName::Swimmers).unwrap();
     assert_eq!((side.paid, side.owed), (0, 20_000), "{handover:#?}");
     let step = json!({ "count_earlier": { "id": side.earlier[0].id } });
-    history.update(Club::Swimmers, &handover, step).await;
+    history.update(ClubName::Swimmers, &handover, step).await;
     let all = sam.obligations().await;
     let sides = all
         .iter()
-        .filter_map(|obligation| side_of(obligation, Club::Swimmers));
+        .filter_map(|obligation| side_of(obligation, ClubName::Swimmers));
     let owed: i64 = sides.map(|side| side.owed).sum();
     assert_eq!(
         owed, -10_000,
@@ -221,15 +225,15 @@ async fn a_handover_that_is_repeated_with_another_amount_is_counted_once() {
 
 /// The Hikers hold $600, and nobody makes a mistake.
 async fn funded() -> History {
-    let mut history = Box::pin(History::calm(Club::Hikers, None)).await;
+    let mut history = Box::pin(History::calm(ClubName::Hikers, None)).await;
     history.has_had_mishap = true;
     history
 }
 
 /// The holder is warned, and records the refund that it has already paid. Nobody then owes anything.
 async fn assert_is_paid_once(history: History, refund: i64) {
-    let hana = history.clubs.treasurer(Club::Hikers);
-    let sam = history.clubs.treasurer(Club::Swimmers);
+    let hana = history.clubs.treasurer(ClubName::Hikers);
+    let sam = history.clubs.treasurer(ClubName::Swimmers);
     let to_pay = hana.books(hana.home).await.to_pay;
     let [payment] = &to_pay[..] else {
         panic!("{to_pay:#?}")
@@ -263,21 +267,25 @@ async fn a_refund_is_paid_once_although_a_restore_lost_the_entry_behind_it() {
         let book_and_leave = async |history: &mut History| {
             history.overlook(amount).await;
             history
-                .record_entry(history.clubs.treasurer(Club::Hikers), amount)
+                .record_entry(history.clubs.treasurer(ClubName::Hikers), amount)
                 .await;
             history.catch_up().await;
-            history.vote_to_leave(Club::Swimmers).await;
-            history.fair.leave(Club::Swimmers);
+            history.vote_to_leave(ClubName::Swimmers).await;
+            history.fair.leave(ClubName::Swimmers);
             history.catch_up().await;
-            Lost::Departure(Club::Swimmers)
+            Lost::Departure(ClubName::Swimmers)
         };
-        let (mut history, lost) =
-            Box::pin(Box::pin(funded()).await.lose(Club::Hikers, book_and_leave)).await;
+        let (mut history, lost) = Box::pin(
+            Box::pin(funded())
+                .await
+                .lose(ClubName::Hikers, book_and_leave),
+        )
+        .await;
         Box::pin(history.repeat_if_missing(lost)).await;
-        history.record_overlooked(Club::Hikers).await;
-        let venture = history.clubs.treasurer(Club::Hikers).venture;
-        while history.confirm_entries(Club::Hikers, 0, venture).await {
-            history.correct_books(Club::Hikers, venture).await;
+        history.record_overlooked(ClubName::Hikers).await;
+        let venture = history.clubs.treasurer(ClubName::Hikers).venture;
+        while history.confirm_entries(ClubName::Hikers, 0, venture).await {
+            history.correct_books(ClubName::Hikers, venture).await;
         }
         Box::pin(assert_is_paid_once(history, refund)).await;
     }
@@ -287,18 +295,22 @@ async fn a_refund_is_paid_once_although_a_restore_lost_the_entry_behind_it() {
 async fn a_refund_that_arrived_while_the_ventures_site_was_down_is_paid_once() {
     let history = Box::pin(funded()).await;
     history.clubs.sites.country.set_connected(false).await;
-    history.vote_to_leave(Club::Swimmers).await;
+    history.vote_to_leave(ClubName::Swimmers).await;
     history.clubs.wait(2).await;
-    let sam = history.clubs.treasurer(Club::Swimmers);
+    let sam = history.clubs.treasurer(ClubName::Swimmers);
     let claim = sam.books(sam.home).await.differences.remove(0);
-    history.update(Club::Swimmers, &claim, record(20_000)).await;
+    history
+        .update(ClubName::Swimmers, &claim, record(20_000))
+        .await;
     sam.act(
         sam.home,
         "books/enter-difference",
         json!({ "id": claim.id, "role": "payee" }),
     )
     .await;
-    history.confirm_entries(Club::Swimmers, 2, sam.home).await;
+    history
+        .confirm_entries(ClubName::Swimmers, 2, sam.home)
+        .await;
     history.clubs.sites.country.set_connected(true).await;
     history.clubs.wait(1).await;
     Box::pin(assert_is_paid_once(history, 20_000)).await;

@@ -7,7 +7,7 @@ use harness::venture::books::{CONFIRM, PAY, RECORD};
 use serde_json::json;
 
 use super::History;
-use super::clubs::{Club, cents};
+use super::clubs::{ClubName, cents};
 use crate::between;
 
 /// Positions among a club's members.
@@ -32,7 +32,7 @@ pub(super) struct Task {
 }
 
 impl History {
-    pub(super) async fn tasks(&self, club: Club, number: usize) -> BTreeSet<Task> {
+    pub(super) async fn tasks(&self, club: ClubName, number: usize) -> BTreeSet<Task> {
         let browser = self.clubs.member(club, number).browser;
         let (_, inbox) = browser.api_get("/api/v1/inbox?limit=200").await;
         let items = inbox["items"].as_array().unwrap().iter();
@@ -46,7 +46,7 @@ impl History {
     }
 
     /// Returns the titles of the treasurer's tasks.
-    pub(super) async fn task_titles(&self, club: Club) -> Vec<String> {
+    pub(super) async fn task_titles(&self, club: ClubName) -> Vec<String> {
         let tasks = self.tasks(club, TREASURER).await;
         tasks.into_iter().map(|task| task.title).collect()
     }
@@ -78,7 +78,7 @@ impl History {
     }
 
     /// Returns whether anybody did anything.
-    async fn work(&mut self, club: Club) -> bool {
+    async fn work(&mut self, club: ClubName) -> bool {
         let mut has_worked = self.bank.unread.remove(&club) && self.read_statement(club).await;
         for number in [TREASURER, CHAIR] {
             for task in self.tasks(club, number).await {
@@ -87,7 +87,7 @@ impl History {
                 if is_theirs && Box::pin(self.do_task(club, number, &task)).await {
                     has_worked = true;
                     // The Swimmers see what they have done only once the venture's site has answered.
-                    if club == Club::Swimmers {
+                    if club == ClubName::Swimmers {
                         self.clubs.sync().await;
                     }
                 }
@@ -99,7 +99,7 @@ impl History {
         has_worked
     }
 
-    async fn do_task(&mut self, club: Club, number: usize, task: &Task) -> bool {
+    async fn do_task(&mut self, club: ClubName, number: usize, task: &Task) -> bool {
         let group = || between(&task.url, "/groups/", "/");
         match task.title.as_str() {
             CONFIRM => self.confirm_entries(club, number, group()).await,
@@ -124,7 +124,7 @@ impl History {
         }
     }
 
-    pub(super) async fn confirm_entries(&self, club: Club, number: usize, group: &str) -> bool {
+    pub(super) async fn confirm_entries(&self, club: ClubName, number: usize, group: &str) -> bool {
         let member = self.clubs.member(club, number);
         let mut has_worked = false;
         for entry in member.books(group).await.to_confirm {
@@ -155,7 +155,7 @@ impl History {
         has_worked
     }
 
-    async fn check_payments(&self, club: Club, number: usize, group: &str) -> bool {
+    async fn check_payments(&self, club: ClubName, number: usize, group: &str) -> bool {
         let member = self.clubs.member(club, number);
         let mut payments = member.books(group).await.to_check;
         payments.retain(|payment| payment.may_confirm);
@@ -169,7 +169,7 @@ impl History {
         !payments.is_empty()
     }
 
-    async fn make_payments(&mut self, club: Club, group: &str) -> bool {
+    async fn make_payments(&mut self, club: ClubName, group: &str) -> bool {
         let mut has_worked = false;
         for payment in self.clubs.treasurer(club).books(group).await.to_pay {
             has_worked |= payment.may_pay && self.pay(club, &payment.id, payment.warning).await;
@@ -177,7 +177,7 @@ impl History {
         has_worked
     }
 
-    async fn record_debts(&mut self, club: Club, group: &str) -> bool {
+    async fn record_debts(&mut self, club: ClubName, group: &str) -> bool {
         let mut has_worked = false;
         for debt in self.clubs.treasurer(club).books(group).await.debts {
             self.check_warning(debt.warning.as_deref());
@@ -203,10 +203,10 @@ impl History {
         has_worked
     }
 
-    async fn hand_over(&mut self, club: Club, group: &str) -> bool {
+    async fn hand_over(&mut self, club: ClubName, group: &str) -> bool {
         let mut has_worked = false;
         for handover in self.clubs.treasurer(club).books(group).await.handovers {
-            if Club::named(&handover.from.name) == club {
+            if ClubName::named(&handover.from.name) == club {
                 has_worked |= self.pay(club, &handover.id, handover.warning).await;
             } else if handover.may_accept && self.can_vouch_for(club, group, &handover.id).await {
                 let treasurer = self.clubs.treasurer(club);
@@ -219,7 +219,7 @@ impl History {
         has_worked
     }
 
-    async fn put_back(&self, club: Club, group: &str) -> bool {
+    async fn put_back(&self, club: ClubName, group: &str) -> bool {
         let treasurer = self.clubs.treasurer(club);
         let mut payments = treasurer.books(group).await.to_return;
         payments.retain(|payment| payment.may_return);

@@ -4,7 +4,7 @@ use folkmoot_services::books;
 use harness::site::input;
 use serde_json::json;
 
-use super::Club;
+use super::DuesBook;
 
 const TWO_ACCOUNTS_CSV: &str = "Account number,Date,Description,Amount
 11112222,2026-11-16,Ada Stone dues,30.00
@@ -49,7 +49,7 @@ async fn at_most_one_answer_gives_each_file_its_right_total() {
         (PENDING_ROWS, None, 3_000),
         (FEE_WITH_ITS_OWN_ROW, Some("fees-included"), 9_850),
     ] {
-        let club = Club::new().await;
+        let club = DuesBook::new().await;
         club.wait_until("2026-12-01").await;
         let visit = club.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&club.address);

@@ -6,9 +6,9 @@ use folkmoot_services::books::{ReportQuery, accounts, record_charge, year_report
 use harness::site::input;
 use serde_json::json;
 
-use super::Club;
+use super::DuesBook;
 
-async fn propose_repayment(club: &Club, amount: i64) -> Result<(), Error> {
+async fn propose_repayment(club: &DuesBook, amount: i64) -> Result<(), Error> {
     let visit = club.site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club.address);
     let part = input(json!({ "account": 3, "fund": "capital", "amount": amount }));
@@ -18,7 +18,7 @@ async fn propose_repayment(club: &Club, amount: i64) -> Result<(), Error> {
 }
 
 /// Returns the share capital, the income and the spending in the year's report.
-async fn reported(club: &Club) -> (Option<i64>, i64, i64) {
+async fn reported(club: &DuesBook) -> (Option<i64>, i64, i64) {
     let visit = club.site.visit("Hugo").await;
     let (cx, group) = visit.in_group(&club.address);
     let report = year_report(cx, group, &ReportQuery::default())
@@ -29,8 +29,8 @@ async fn reported(club: &Club) -> (Option<i64>, i64, i64) {
 
 #[tokio::test]
 async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
-    let club = Club::new().await;
-    let Club {
+    let club = DuesBook::new().await;
+    let DuesBook {
         site,
         address,
         voters,
@@ -80,7 +80,7 @@ async fn shares_buy_an_oven_and_a_leaver_is_repaid_by_a_decision() {
 
 #[tokio::test]
 async fn a_bounced_share_leaves_the_register() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     let count_as_capital = async || {
         let id = club.payments(false).await.remove(0).id;
         let parts = json!([{ "account": 3, "fund": "capital", "amount": 50_000 }]);
@@ -104,7 +104,7 @@ async fn a_bounced_share_leaves_the_register() {
 
 #[tokio::test]
 async fn a_vote_to_repay_shows_the_losses_and_stops_a_write_down() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.pay_share(3, 100_000).await;
     club.pay_share(2, 300_000).await;
     club.site

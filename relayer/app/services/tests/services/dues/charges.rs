@@ -6,12 +6,12 @@ use harness::club::SWIMMERS;
 use harness::keys::Passkey;
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 #[tokio::test]
 async fn a_new_rate_credits_the_overlapping_months_whenever_it_is_set() {
     for day in ["2026-01-20", "2026-04-02"] {
-        let club = Club::new().await;
+        let club = DuesBook::new().await;
         club.set_dues(rate(12_000, "year", "2026-01-01")).await;
         club.pay(2, 12_000).await;
         club.wait_until(day).await;
@@ -23,7 +23,7 @@ async fn a_new_rate_credits_the_overlapping_months_whenever_it_is_set() {
 
 #[tokio::test]
 async fn saving_the_dues_again_loses_no_early_payment() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(12_000, "year", "2026-03-01")).await;
     club.pay(2, 12_000).await;
     for day in ["2026-02-10", "2026-02-11", "2026-03-02"] {
@@ -35,7 +35,7 @@ async fn saving_the_dues_again_loses_no_early_payment() {
 
 #[tokio::test]
 async fn a_new_vote_and_a_departure_rewrite_nothing_even_if_nobody_has_looked() {
-    let mut club = Club::new().await;
+    let mut club = DuesBook::new().await;
     club.decide(json!({ "change_seat": { "seat": 3, "revision": 1, "standing": "observer" } }))
         .await;
     club.voters.pop();
@@ -57,7 +57,7 @@ async fn a_new_vote_and_a_departure_rewrite_nothing_even_if_nobody_has_looked() 
 
 #[tokio::test]
 async fn an_own_rate_replaces_the_usual_one_until_it_is_ended() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(12_000, "year", "2026-01-01")).await;
     club.correct(json!({ "rate": { "account": 2, "rate": rate(100, "week", "2026-01-01") } }))
         .await;
@@ -73,7 +73,7 @@ async fn an_own_rate_replaces_the_usual_one_until_it_is_ended() {
 
 #[tokio::test]
 async fn a_mistyped_rate_is_corrected_by_two_members() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(60_000, "year", "2026-01-01")).await;
     assert!(club.set_dues(rate(6_000, "year", "2026-01-01")).await);
     assert_eq!(club.owed().await, [60_000; 3]);
@@ -84,8 +84,8 @@ async fn a_mistyped_rate_is_corrected_by_two_members() {
 
 #[tokio::test]
 async fn a_member_group_pays_dues_and_leaves_with_nothing() {
-    let club = Club::new().await;
-    let Club { site, address, .. } = &club;
+    let club = DuesBook::new().await;
+    let DuesBook { site, address, .. } = &club;
     let swimmers = site.add_club("Swimmers", &SWIMMERS).await;
     site.fund(address, &club.voters).await;
     site.fund(&swimmers, &SWIMMERS).await;
@@ -132,7 +132,7 @@ async fn a_member_group_pays_dues_and_leaves_with_nothing() {
 
 #[tokio::test]
 async fn a_corrected_rate_keeps_a_waiver_and_a_returning_member_owes_once() {
-    let mut club = Club::new().await;
+    let mut club = DuesBook::new().await;
     club.set_dues(rate(120_000, "year", "2026-01-01")).await;
     club.correct(json!({ "charge": { "account": 2, "first_day": "2026-01-01", "amount": 0 } }))
         .await;
@@ -148,7 +148,7 @@ async fn a_corrected_rate_keeps_a_waiver_and_a_returning_member_owes_once() {
 
 #[tokio::test]
 async fn a_waiver_outlasts_a_rate_that_starts_during_its_period() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(12_000, "year", "2025-10-01")).await;
     club.correct(json!({ "charge": { "account": 2, "first_day": "2025-10-01", "amount": 0 } }))
         .await;
@@ -163,7 +163,7 @@ async fn a_waiver_outlasts_a_rate_that_starts_during_its_period() {
 
 #[tokio::test]
 async fn without_a_treasurer_one_member_cannot_waive_the_year_by_a_new_rate() {
-    let club = Club::without_treasurer().await;
+    let club = DuesBook::without_treasurer().await;
     club.set_dues(rate(12_000, "year", "2026-01-01")).await;
     assert!(club.set_dues(rate(0, "year", "2026-01-02")).await);
     club.wait_until("2026-02-01").await;
@@ -172,7 +172,7 @@ async fn without_a_treasurer_one_member_cannot_waive_the_year_by_a_new_rate() {
 
 #[tokio::test]
 async fn a_late_joiner_owes_the_whole_year_until_the_treasurer_lowers_it() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(13_000, "year", "2026-04-01")).await;
     club.wait_until("2026-12-20").await;
     let holder = json!({ "keys": { "wallets": [Passkey::of("Nia").wallet()] } });
@@ -186,7 +186,7 @@ async fn a_late_joiner_owes_the_whole_year_until_the_treasurer_lowers_it() {
 
 #[tokio::test]
 async fn the_months_before_a_club_moved_in_are_opening_arrears() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(1_000, "month", "2025-10-01")).await;
     assert_eq!(club.owed().await, [1_000; 3]);
     club.correct(json!({ "add": [{ "account": 2, "amount": 3_000 }] }))

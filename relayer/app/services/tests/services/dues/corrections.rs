@@ -4,7 +4,7 @@ use folkmoot_services::{books, personal_data};
 use harness::site::input;
 use serde_json::{Value, json};
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 fn add(account: u32, amount: i64) -> Value {
     json!({ "add": [{ "account": account, "amount": amount }] })
@@ -16,7 +16,7 @@ fn charge(account: Option<u32>, amount: u64) -> Value {
 
 #[tokio::test]
 async fn the_treasurer_corrects_others_alone_and_herself_with_a_second_member() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(13_000, "year", "2026-01-01")).await;
     assert!(!club.correct(add(2, 3_000)).await);
     assert!(!club.correct(charge(Some(3), 0)).await);
@@ -56,7 +56,7 @@ async fn the_treasurer_corrects_others_alone_and_herself_with_a_second_member() 
 
 #[tokio::test]
 async fn a_payment_is_split_and_its_reversal_takes_back_every_part() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     club.pay(2, 2_500).await;
     let id = club.payments(false).await.remove(0).id;
@@ -96,7 +96,7 @@ async fn a_payment_is_split_and_its_reversal_takes_back_every_part() {
 
 #[tokio::test]
 async fn a_vacancy_reveals_no_arrears_and_every_correction_needs_two() {
-    let club = Club::without_treasurer().await;
+    let club = DuesBook::without_treasurer().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     club.appoint(2).await;
     club.resign("Hugo", "treasurer").await;
@@ -126,7 +126,7 @@ async fn a_vacancy_reveals_no_arrears_and_every_correction_needs_two() {
 
 #[tokio::test]
 async fn in_a_group_of_two_silence_confirms_after_two_weeks() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.leave("Hedy").await;
     assert!(club.correct(add(1, 500)).await);
     club.wait_until("2026-01-14").await;
@@ -137,7 +137,7 @@ async fn in_a_group_of_two_silence_confirms_after_two_weeks() {
 
 #[tokio::test]
 async fn erasure_removes_the_name_and_the_reasons_but_no_amount() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.correct(add(2, 700)).await;
     club.correct(add(3, 3_000)).await;
     club.correct(json!({ "add": [{ "account": 3, "fund": "capital", "amount": 50_000 }] }))
@@ -172,7 +172,7 @@ async fn erasure_removes_the_name_and_the_reasons_but_no_amount() {
 
 #[tokio::test]
 async fn the_treasurers_obligations_have_every_unsettled_account() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     club.pay(2, 400).await;
     club.pay(3, 1_500).await;

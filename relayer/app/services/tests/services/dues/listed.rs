@@ -19,13 +19,13 @@ use harness::club::{HIKERS, NewClub};
 use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 fn founders() -> NewClub {
     NewClub::new("Hikers", &[&HIKERS[..], &["Nora", "Walt"]].concat())
 }
 
-impl Club {
+impl DuesBook {
     /// The dues are $50 a month from February 2026, and it is the 20th of that month.
     async fn founded_by(answers: NewClub) -> Self {
         let site = DefaultSite::empty().await;
@@ -101,7 +101,7 @@ impl Club {
 
 #[tokio::test]
 async fn a_member_who_never_signs_in_keeps_her_name_and_owes_dues_for_two_years() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.pay(nora.0, 25_000).await;
     for _ in 0..4 {
         club.forget_after_181_days().await;
@@ -118,7 +118,7 @@ async fn a_member_who_never_signs_in_keeps_her_name_and_owes_dues_for_two_years(
 
 #[tokio::test]
 async fn an_entry_is_in_the_downloads_and_reports_but_gives_no_vote_on_the_site() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.pay(nora.0, 5_000).await;
     let visit = club.site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club.address);
@@ -143,7 +143,7 @@ async fn an_entry_is_in_the_downloads_and_reports_but_gives_no_vote_on_the_site(
 
 #[tokio::test]
 async fn somebody_who_is_only_invited_owes_nothing_and_is_forgotten() {
-    let club = Club::founded_by(founders().with(&[("list-kind", "invited")])).await;
+    let club = DuesBook::founded_by(founders().with(&[("list-kind", "invited")])).await;
     let nora = club.account_named("Nora").await.unwrap();
     assert_eq!(club.names().await, "Hana, Hugo, Hedy");
     assert_eq!(club.debt(nora).await, 0);
@@ -166,7 +166,7 @@ async fn somebody_who_is_only_invited_owes_nothing_and_is_forgotten() {
 
 #[tokio::test]
 async fn a_search_finds_members_without_seats_by_any_part_of_their_names() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     for (typed, expected) in [
         ("NÓR", "Nora"),
         ("ora no", "Nora"),

@@ -9,9 +9,9 @@ use harness::club::{HIKERS, NewClub};
 use harness::site::DefaultSite;
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
-impl Club {
+impl DuesBook {
     async fn invite_by_vote(&self, names: &[&str]) {
         let person = |name: &&str| Person {
             name: (*name).to_owned(),
@@ -48,7 +48,7 @@ async fn a_name_on_the_founding_list_stays() {
     let people = [&HIKERS[..], &["Kim"]].concat();
     let answers = NewClub::new("Hikers", &people);
     let address = site.found(&answers, HIKERS.len()).await;
-    let club = Club::of_hikers((site, address));
+    let club = DuesBook::of_hikers((site, address));
     for _ in 0..2 {
         club.forget_after_181_days().await;
         assert!(club.account_named("Kim").await.is_some());
@@ -57,7 +57,7 @@ async fn a_name_on_the_founding_list_stays() {
 
 #[tokio::test]
 async fn a_name_on_a_later_list_stays_only_if_its_account_has_a_line() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.wait_until("2026-02-20").await;
     club.set_dues(rate(5_000, "month", "2026-02-01")).await;
     let names = ["Charged", "Payer", "Settled", "Stranger"];

@@ -5,9 +5,9 @@ use folkmoot_services::books::{self, ObligationView};
 use harness::site::input;
 use serde_json::{Value, json};
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
-impl Club {
+impl DuesBook {
     /// Reads one obligation a page, and returns them in the order of their accounts.
     async fn obligations(&self) -> Vec<ObligationView> {
         let visit = self.site.visit("Hana").await;
@@ -41,7 +41,7 @@ fn take_back(dues: &ObligationView, reason: &str) -> Value {
 
 #[tokio::test]
 async fn taking_back_a_transfer_reopens_the_obligation_the_account_and_the_task() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     club.pay(2, 1_400).await;
     let id = club.payments(false).await.remove(0).id;
@@ -84,7 +84,7 @@ async fn taking_back_a_transfer_reopens_the_obligation_the_account_and_the_task(
 
 #[tokio::test]
 async fn the_treasurer_takes_back_her_own_transfer_only_with_a_second_member() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     club.pay(1, 1_000).await;
     let dues = club.obligations().await.remove(0);

@@ -4,9 +4,9 @@ use cosmwasm_std::Coin;
 use folkmoot_services::books::{self, accounts};
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
-impl Club {
+impl DuesBook {
     async fn report(&self, amount: u128) -> String {
         let visit = self.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&self.address);
@@ -23,7 +23,7 @@ impl Club {
 
 #[tokio::test]
 async fn a_report_that_was_shown_follows_payments_and_corrections() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(1_000, "year", "2026-01-01")).await;
     for expected in [
         "0 of 3, 2400 short",
@@ -43,7 +43,7 @@ async fn a_report_that_was_shown_follows_payments_and_corrections() {
 
 #[tokio::test]
 async fn a_backdated_rate_shows_whose_debt_changes() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.set_dues(rate(12_000, "year", "2026-01-01")).await;
     assert!(club.set_dues(rate(10_000, "year", "2026-01-01")).await);
     let effect = async |name: &str| club.waiting(name).await[0].details[1..].join(" ");

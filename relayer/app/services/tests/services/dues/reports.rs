@@ -8,7 +8,7 @@ use folkmoot_services::secret::random_token;
 use harness::site::input;
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 fn by_category(rows: impl Iterator<Item = (bool, Vec<LedgerPart>)>) -> Vec<(&'static str, i64)> {
     let mut totals = BTreeMap::new();
@@ -30,7 +30,7 @@ pub(super) fn listed(rows: &[ReportRow]) -> Vec<(&str, i64)> {
         .collect()
 }
 
-impl Club {
+impl DuesBook {
     pub(super) async fn year_report(&self, name: &str, year: Option<i16>) -> YearReport {
         let visit = self.site.visit(name).await;
         let (cx, group) = visit.in_group(&self.address);
@@ -101,7 +101,7 @@ impl Club {
 
 #[tokio::test]
 async fn returned_debits_lower_the_dues_and_shares_are_not_income() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.wait_until("2026-02-01").await;
     club.set_dues(rate(4_000, "year", "2026-01-01")).await;
     for seat in 1..=3 {
@@ -140,7 +140,7 @@ async fn returned_debits_lower_the_dues_and_shares_are_not_income() {
 
 #[tokio::test]
 async fn a_years_position_ignores_what_happened_afterwards() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.wait_until("2026-12-01").await;
     club.set_dues(rate(4_000, "year", "2026-01-01")).await;
     club.pay(1, 5_000).await;
@@ -183,7 +183,7 @@ async fn a_years_position_ignores_what_happened_afterwards() {
 
 #[tokio::test]
 async fn a_hidden_charge_is_not_called_a_payment_from_a_member() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.pay(3, 7_500).await;
     club.return_debit(3, 7_500).await;
     let visit = club.site.visit("Hugo").await;

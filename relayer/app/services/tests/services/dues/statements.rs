@@ -6,7 +6,7 @@ use harness::site::{DefaultSite, input};
 use serde_json::{Value, json};
 
 use super::reports::listed;
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 const PEOPLE: [&str; 9] = [
     "Ann Lee",
@@ -33,10 +33,10 @@ const MONTH: &str = "Date,Name,Description,Amount,Balance
 2026-02-18,Ann Lee,Cash from the cake stall,310.00,2130.00";
 
 /// Kim is invited, and hasn't joined.
-async fn rowers() -> Club {
+async fn rowers() -> DuesBook {
     let site = DefaultSite::empty().await;
     let address = site.found(&NewClub::new("Rowers", &PEOPLE), 8).await;
-    let club = Club {
+    let club = DuesBook {
         site,
         address,
         voters: PEOPLE[..8].into(),
@@ -47,7 +47,7 @@ async fn rowers() -> Club {
     club
 }
 
-async fn record(club: &Club, selection: Value) {
+async fn record(club: &DuesBook, selection: Value) {
     let visit = club.site.visit("Ann Lee").await;
     let (cx, group) = visit.in_group(&club.address);
     let draft = books::record_rows(cx, group, &input(selection), "key")
@@ -60,7 +60,7 @@ async fn record(club: &Club, selection: Value) {
 }
 
 /// Records every row as it is offered.
-async fn import(club: &Club, file: &str) {
+async fn import(club: &DuesBook, file: &str) {
     let mut file = file.to_owned();
     for (place, account) in club.accounts().await.iter().enumerate() {
         file = file.replace(&format!("REF_{place}"), &account.reference);
@@ -80,7 +80,7 @@ async fn import(club: &Club, file: &str) {
     record(club, json!({ "rows": charges, "charges": true })).await;
 }
 
-async fn read_by_finn(club: &Club) -> String {
+async fn read_by_finn(club: &DuesBook) -> String {
     let visit = club.site.visit("Finn Hart").await;
     let (cx, group) = visit.in_group(&club.address);
     let titles: Vec<_> = books::announcements(cx, group)

@@ -7,7 +7,7 @@ use folkmoot_services::health::Level;
 use folkmoot_services::migrations::convert_database;
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 async fn texts(db: &Database, query: &'static str) -> Vec<String> {
     sqlx::query_scalar(query)
@@ -51,7 +51,7 @@ async fn the_upgrade_gives_lines_their_columns_and_keeps_a_malformed_one() {
 
 #[tokio::test]
 async fn unreadable_values_are_kept_and_reported_to_the_treasurer_and_the_host() {
-    let club = Club::new().await;
+    let club = DuesBook::new().await;
     club.wait_until("2026-02-01").await;
     club.set_dues(rate(3_000, "year", "2026-01-01")).await;
     let arrears = json!({ "add": [{ "account": 2, "amount": 500 }] });

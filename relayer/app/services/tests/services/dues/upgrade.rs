@@ -4,7 +4,7 @@ use folkmoot_services::register::PrivateText;
 use harness::site::input;
 use serde_json::{Value, json};
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 use crate::site::migrate;
 
 fn imported(date: &str, amount: u64, payer: u32, description: &str) -> Value {
@@ -12,8 +12,8 @@ fn imported(date: &str, amount: u64, payer: u32, description: &str) -> Value {
 }
 
 /// Stores a statement's income and the dues as that release wrote them. Hedy has paid, and left.
-async fn released_club() -> Club {
-    let club = Club::new().await;
+async fn released_club() -> DuesBook {
+    let club = DuesBook::new().await;
     club.wait_until("2026-05-10").await;
     let items = [
         imported("2025-12-28", 12_000, 2, "Hugo dues"),

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 pub const PADDLERS: [&str; 3] = ["Pia", "Pat", "Pip"];
 
 #[derive(Clone, Copy)]
-pub struct Club<'a> {
+pub struct Participant<'a> {
     pub site: &'a DefaultSite,
     pub address: &'a str,
     pub members: [&'a str; 3],
@@ -25,24 +25,26 @@ pub struct Club<'a> {
 }
 
 /// Returns the Hikers and the Swimmers.
-pub fn founders(venture: &Venture) -> [Club<'_>; 2] {
-    [(&venture.hikers, HIKERS), (&venture.swimmers, SWIMMERS)].map(|(address, members)| Club {
-        site: &venture.club.site,
-        address,
-        members,
-        venture: &venture.venture,
+pub fn founders(venture: &Venture) -> [Participant<'_>; 2] {
+    [(&venture.hikers, HIKERS), (&venture.swimmers, SWIMMERS)].map(|(address, members)| {
+        Participant {
+            site: &venture.club.site,
+            address,
+            members,
+            venture: &venture.venture,
+        }
     })
 }
 
 /// Has each club vote Yes on its newest proposal, and waits out any delay.
-pub async fn pass(clubs: &[Club<'_>]) {
+pub async fn pass(clubs: &[Participant<'_>]) {
     for club in clubs {
         Box::pin(club.site.decide(club.address, &club.members, Choice::Yes)).await;
     }
     clubs[0].site.wait(3 * DAY).await;
 }
 
-pub async fn spend(clubs: &[Club<'_>], amount: u64) {
+pub async fn spend(clubs: &[Participant<'_>], amount: u64) {
     Box::pin(
         clubs[0]
             .site
@@ -53,7 +55,7 @@ pub async fn spend(clubs: &[Club<'_>], amount: u64) {
 }
 
 /// Takes every listed step, and returns the clubs' own balances once no task is left.
-pub async fn finish(clubs: &[Club<'_>]) -> Vec<u64> {
+pub async fn finish(clubs: &[Participant<'_>]) -> Vec<u64> {
     for _ in 0..20 {
         let mut has_worked = false;
         for club in clubs {
@@ -78,7 +80,7 @@ pub async fn finish(clubs: &[Club<'_>]) -> Vec<u64> {
     balances
 }
 
-impl<'a> Club<'a> {
+impl<'a> Participant<'a> {
     pub async fn found_paddlers(self) -> String {
         let address = Box::pin(self.site.add_club("Paddlers", &PADDLERS)).await;
         Box::pin(self.site.fund(&address, &PADDLERS)).await;
@@ -164,7 +166,7 @@ impl<'a> Club<'a> {
     }
 
     /// Joins with a share of $300, and returns what its voters are told.
-    pub async fn join(self, partners: &[Club<'_>]) -> String {
+    pub async fn join(self, partners: &[Participant<'_>]) -> String {
         let visit = self.site.visit("Hana").await;
         let (cx, joint) = visit.in_group(self.venture);
         let newcomer = input(json!({ "name": "Paddlers", "share": "30000" }));

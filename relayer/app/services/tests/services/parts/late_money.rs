@@ -13,13 +13,13 @@ use harness::venture::Venture;
 use serde_json::{Value, json};
 
 use super::assert_says;
-use super::clubs::{Club, finish, founders, pass, spend};
+use super::clubs::{Participant, finish, founders, pass, spend};
 use crate::ventures::funded_venture;
 
 /// A day before any change of partners.
 pub(super) const EARLIER: Option<&str> = Some("2025-12-31");
 
-impl Club<'_> {
+impl Participant<'_> {
     async fn balances(self) -> VentureBalances {
         let visit = self.site.visit(self.members[0]).await;
         let (cx, club) = visit.in_group(self.address);
@@ -52,13 +52,16 @@ impl Club<'_> {
     }
 }
 
-pub(super) async fn close(clubs: &[Club<'_>]) {
+pub(super) async fn close(clubs: &[Participant<'_>]) {
     clubs[0].propose(clubs[0].venture, Decision::Close {}).await;
     pass(clubs).await;
 }
 
 /// After a barbecue of $500 the Paddlers join, and an earlier fee and grant are then recorded.
-pub(super) async fn with_late_grant<'a>(venture: &'a Venture, third: &'a str) -> [Club<'a>; 3] {
+pub(super) async fn with_late_grant<'a>(
+    venture: &'a Venture,
+    third: &'a str,
+) -> [Participant<'a>; 3] {
     let both @ [hikers, swimmers] = founders(venture);
     let all = [hikers, swimmers, hikers.paddlers(third)];
     spend(&both, 50_000).await;
@@ -297,7 +300,7 @@ async fn return_nested_share(venture: &Venture) {
     paddlers.agree(&third, &plan.id).await.unwrap();
     pass(&[paddlers]).await;
     let league = plan.venture.unwrap();
-    let in_league = [hikers, paddlers].map(|club| Club {
+    let in_league = [hikers, paddlers].map(|club| Participant {
         venture: &league,
         ..club
     });
@@ -416,7 +419,7 @@ async fn a_duplicate_is_reversed_although_a_leaver_has_been_paid_its_part_of_it(
 }
 
 /// The venture joins the Paddlers as a member, and is charged $120.
-async fn owe_dues(both: [Club<'_>; 2], paddlers: Club<'_>) {
+async fn owe_dues(both: [Participant<'_>; 2], paddlers: Participant<'_>) {
     let site = paddlers.site;
     let spec = |action: Value| input(json!({ "title": "A change", "actions": [action] }));
     let visit = site.visit("Hana").await;
@@ -485,7 +488,7 @@ async fn votes_to_join_leave_and_close_name_the_ventures_unpaid_dues() {
     let joining = input(json!({ "join": { "group": venture.venture, "lead_time": DAY } }));
     let warnings = Box::pin(books::unpaid_dues(cx, uninvited, &joining)).await;
     assert!(warnings.unwrap().is_empty());
-    let rowers = Club {
+    let rowers = Participant {
         address: &address,
         members,
         ..hikers

@@ -4,11 +4,11 @@ use folkmoot_services::books::{self, Position};
 use harness::site::input;
 use serde_json::json;
 
-use super::clubs::{Club, finish, founders, pass};
+use super::clubs::{Participant, finish, founders, pass};
 use super::late_money::{EARLIER, close, with_late_grant};
 use crate::ventures::{funded_venture, proposed_venture};
 
-impl Club<'_> {
+impl Participant<'_> {
     async fn position(self, group: &str, year: i16) -> Position {
         let visit = self.site.visit(self.members[1]).await;
         let (cx, group) = visit.in_group(group);
@@ -19,7 +19,7 @@ impl Club<'_> {
 }
 
 /// Compares each club's position at the end of 2026, before and after each step that is left.
-async fn assert_worth(clubs: &[Club<'_>], worth: &[i64]) {
+async fn assert_worth(clubs: &[Participant<'_>], worth: &[i64]) {
     let mut wrong = Vec::new();
     for step in 0.. {
         for (club, wanted) in clubs.iter().zip(worth) {
@@ -35,7 +35,7 @@ async fn assert_worth(clubs: &[Club<'_>], worth: &[i64]) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-async fn take_step(clubs: &[Club<'_>]) -> bool {
+async fn take_step(clubs: &[Participant<'_>]) -> bool {
     for club in clubs {
         for group in [club.address, club.venture] {
             if Box::pin(club.work(group)).await {

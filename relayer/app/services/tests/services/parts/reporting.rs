@@ -2,11 +2,11 @@
 
 use folkmoot_services::books::{self, Decision, ReportQuery};
 
-use super::clubs::{Club, finish, founders, pass, spend};
+use super::clubs::{Participant, finish, founders, pass, spend};
 use crate::ventures::funded_venture;
 
 /// Sums the club's own bank transactions, and those that it holds for others.
-async fn own_and_held(club: Club<'_>) -> [i64; 2] {
+async fn own_and_held(club: Participant<'_>) -> [i64; 2] {
     let visit = club.site.visit(club.members[0]).await;
     let (cx, group) = visit.in_group(club.address);
     let mut sums = [0, 0];

@@ -11,11 +11,11 @@ use folkmoot_services::register::{PrivateText, TextKind};
 use harness::builders::spend;
 use harness::world::DAY;
 
-use super::{Club, delete_expired, proposal};
+use super::{Drafter, delete_expired, proposal};
 
 #[tokio::test]
 async fn discarding_and_erasing_keep_the_texts_of_a_submitted_order() {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let submitted = club.sealed("Ann", proposal("A tent", vec![])).await;
     club.sealed("Ann", proposal("Abandoned", vec![])).await;
     let vote = ExecuteMsg::Vote {
@@ -42,7 +42,7 @@ async fn discarding_and_erasing_keep_the_texts_of_a_submitted_order() {
 }
 
 /// Shares a draft of Ann's whose payment has a receipt, and returns its ID and the message that proposes it.
-async fn share_payment(club: &Club, receipt: &str) -> (i64, ExecuteMsg) {
+async fn share_payment(club: &Drafter, receipt: &str) -> (i64, ExecuteMsg) {
     let file = PrivateText::new(TextKind::File, receipt.to_owned());
     let payment = serde_json::json!({ "payee": "Mills", "receipt": file.reference() });
     let record = PrivateText::record(&payment);
@@ -64,7 +64,7 @@ async fn share_payment(club: &Club, receipt: &str) -> (i64, ExecuteMsg) {
 #[tokio::test]
 async fn a_drafts_receipt_counts_towards_the_quota_and_is_hidden_with_the_draft_unless_it_is_signed()
  {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let (signed, act) = share_payment(&club, "signed").await;
     club.send("Ann", &act).await;
     let (late, late_act) = share_payment(&club, "tardy").await;
@@ -101,7 +101,7 @@ async fn a_drafts_receipt_counts_towards_the_quota_and_is_hidden_with_the_draft_
 
 #[tokio::test]
 async fn an_earlier_releases_unproposed_list_is_kept_for_180_days() {
-    let club = Club::new().await;
+    let club = Drafter::new().await;
     let visit = club.site.visit(None).await;
     let db = visit.context().db;
     let keep_until = (visit.context().now() + 180 * DAY).cast_signed();

@@ -3,7 +3,7 @@
 use harness::wait::eventually;
 
 use super::{Site, text};
-use crate::cli::barbecue::clubs::{Club, Terminal};
+use crate::cli::barbecue::clubs::{Terminal, TerminalClub};
 use crate::cli::harness::{Daemon, assert_has};
 
 #[test]
@@ -12,7 +12,7 @@ fn members_a_second_relayer_and_people_with_business_get_their_part() {
     let url = &site.addresses.url;
     let terminal = Terminal::new(format!("{url}/rpc"), url.clone());
     let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
-    let club = Club::found(&terminal, &link, "Hikers", &["hana", "hugo", "hilda"]);
+    let club = TerminalClub::found(&terminal, &link, "Hikers", &["hana", "hugo", "hilda"]);
     let group = &club.address;
     assert_has(&club.text("group list"), &["Hikers"]);
     let run = |key: &str, line: &str| terminal.run(key, &line.replace("CLUB", group));

@@ -16,13 +16,13 @@ use crate::cli::serve::text;
 const PUBLIC_URL: &str = "http://localhost:1";
 pub const ENVIRONMENT: [(&str, &str); 1] = [("FOLKMOOT_PUBLIC_URL", PUBLIC_URL)];
 
-pub struct Club {
+pub struct Sessions {
     pub group: String,
     /// Each member's cookies, which outlast a restart on another port.
     cookies: BTreeMap<&'static str, BTreeMap<String, String>>,
 }
 
-impl Club {
+impl Sessions {
     /// Returns a stopped site whose club has this many open proposals.
     pub fn found(mailbox: &Mailbox, proposals: usize) -> (Site, Self) {
         let mut site = Site::unstarted(&ENVIRONMENT);

@@ -7,7 +7,7 @@ use harness::mailbox::Mailbox;
 use harness::wait::eventually;
 use serde_json::Value;
 
-use super::club::{Club, journal_height, wait_for_journal};
+use super::club::{Sessions, journal_height, wait_for_journal};
 use super::recorder::{Event, Recorder};
 use crate::cli::serve::site::Site;
 
@@ -60,7 +60,7 @@ fn statements(site: &Site) -> Vec<Statement> {
 }
 
 /// Counts from opening the proposal until the next page has the vote.
-fn cost_of_vote(site: &Site, recorder: &Recorder, club: &Club, proposal: usize) -> Cost {
+fn cost_of_vote(site: &Site, recorder: &Recorder, club: &Sessions, proposal: usize) -> Cost {
     let mut member = club.member(site, "Hugo");
     let page = club.proposal_page(proposal);
     let earlier_statements = statements(site).len();
@@ -105,7 +105,7 @@ fn statements_of_two_empty_blocks(site: &Site) -> Vec<Statement> {
 #[test]
 fn a_vote_and_an_idle_site_stay_within_their_budgets() {
     let mailbox = Mailbox::open();
-    let (mut site, club) = Club::found(&mailbox, VOTES);
+    let (mut site, club) = Sessions::found(&mailbox, VOTES);
     site.environment.extend([
         ("FOLKMOOT_LOG", "sqlx::query=debug"),
         ("FOLKMOOT_LOG_FORMAT", "json"),

@@ -18,7 +18,7 @@ use harness::mailbox::Mailbox;
 use harness::wait::eventually;
 use serde_json::{Value, json};
 
-use super::club::{Club, ENVIRONMENT, node, wait_for_journal};
+use super::club::{ENVIRONMENT, Sessions, node, wait_for_journal};
 use super::recorder::{CHAIN, Event, RELAYER, Recorder, WEB_APP};
 use crate::cli::serve::site::Site;
 use crate::cli::serve::text;
@@ -45,7 +45,7 @@ enum Route {
 }
 
 struct Recording {
-    club: Club,
+    club: Sessions,
     /// The files after a clean stop, before the first event.
     disk: Disk,
     events: Vec<Event>,
@@ -101,7 +101,7 @@ fn settled_receipt(member: &Visitor, id: &str) -> Option<Value> {
 }
 
 /// The REST API issues the receipt before the ballot is counted, and so makes the earliest promise.
-fn vote_through_rest(club: &Club, member: &Visitor) -> String {
+fn vote_through_rest(club: &Sessions, member: &Visitor) -> String {
     let proposal = format!("/api/v1{}", club.proposal_page(1));
     let mut ballot = json!({"wallet": key_of(member.name()), "choice": "no"});
     let (status, form) = block_on(member.api_post(&format!("{proposal}/ballot-form"), &ballot));
@@ -115,7 +115,7 @@ fn vote_through_rest(club: &Club, member: &Visitor) -> String {
 }
 
 /// Returns the receipt's ID.
-fn cast(club: &Club, member: &mut Visitor, route: Route) -> String {
+fn cast(club: &Sessions, member: &mut Visitor, route: Route) -> String {
     let page = club.proposal_page(1);
     let reason = reason_of(member.name());
     let fields = [("choice", "yes"), ("reason", reason.as_str())];
@@ -132,7 +132,7 @@ fn cast(club: &Club, member: &mut Visitor, route: Route) -> String {
 impl Recording {
     fn make() -> Self {
         let mailbox = Mailbox::open();
-        let (mut site, club) = Club::found(&mailbox, 1);
+        let (mut site, club) = Sessions::found(&mailbox, 1);
         let mut disk = Disk::new();
         read_folder(&site.home(), &site.home(), &mut disk);
         let recorder = Recorder::start(&mut site);

@@ -15,12 +15,12 @@ use serde_json::{Value, json};
 use super::gate::Mode;
 use super::oversight::appoint;
 use super::sites::{Site, settle, unaided};
-use super::venture::Venture;
+use super::venture::LinkedGroups;
 
 const KEY: &str = "farm's relayer";
 
 struct Farm {
-    venture: Venture,
+    venture: LinkedGroups,
     id: HexBinary,
     sequence: u64,
 }
@@ -35,7 +35,7 @@ async fn sign(key: &str, text: &str) -> Signature {
 
 impl Farm {
     async fn new() -> Self {
-        let mut venture = Venture::linked().await;
+        let mut venture = LinkedGroups::linked().await;
         venture.country.kill();
         settle(&venture.sites()).await;
         Self {
@@ -52,7 +52,7 @@ impl Farm {
 
     fn message(&mut self, statements: Vec<SignedStatement>) -> SyncMessage {
         self.sequence += 1;
-        let Venture { town, terms, .. } = &self.venture;
+        let LinkedGroups { town, terms, .. } = &self.venture;
         SyncMessage {
             version: VERSION,
             to: terms.upper.proxy.clone(),
@@ -350,7 +350,7 @@ async fn a_flood_is_throttled() {
 #[tokio::test]
 async fn a_stalled_partner_delays_no_other_link() {
     let farm = Box::pin(Farm::new()).await;
-    let Venture { town, country, .. } = &farm.venture;
+    let LinkedGroups { town, country, .. } = &farm.venture;
     country.gate.set(Mode::Stalled);
     let requests = country.gate.requests();
     farm.venture.bakery_proposes(10).await;
@@ -359,7 +359,7 @@ async fn a_stalled_partner_delays_no_other_link() {
     Box::pin(another_link_works(&farm.venture)).await;
 }
 
-async fn another_link_works(venture: &Venture) {
+async fn another_link_works(venture: &LinkedGroups) {
     let town = &venture.town;
     let mut coast = Box::pin(Site::open("coast-1", 0, &["house"])).await;
     let house = coast.add_group("house", 3).await;

@@ -12,11 +12,11 @@ use harness::builders::signer;
 
 use super::gate::{Gate, Mode};
 use super::sites::{group_seat, pair, proposal, settle, unaided, until, wait};
-use super::venture::{Venture, join};
+use super::venture::{LinkedGroups, join};
 
 #[tokio::test]
 async fn a_decision_crosses_by_itself_whichever_site_is_reachable() {
-    let venture = Venture::linked().await;
+    let venture = LinkedGroups::linked().await;
     let sites = venture.sites();
     let lower = &venture.terms.lower.proxy;
     for (amount, unreachable) in [(10, None), (20, Some(sites[0])), (30, Some(sites[1]))] {
@@ -63,7 +63,7 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
     let by_members = |charter: &mut CharterSpec| {
         charter.weighting.basis = Basis::ByMembers;
     };
-    let mut venture = Box::pin(Venture::linked_with(by_members)).await;
+    let mut venture = Box::pin(LinkedGroups::linked_with(by_members)).await;
     let upper = venture.terms.upper.proxy.clone();
     assert_eq!(venture.town.status(&upper).fault, None);
 
@@ -143,9 +143,9 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
 
 #[tokio::test]
 async fn a_vote_rolls_up_through_two_links() {
-    let mut venture = Venture::linked().await;
+    let mut venture = LinkedGroups::linked().await;
     let league = venture.country.add_group("league", 12).await;
-    let Venture {
+    let LinkedGroups {
         town,
         country,
         joint,
@@ -200,8 +200,8 @@ async fn a_vote_rolls_up_through_two_links() {
 
 #[tokio::test]
 async fn a_venture_is_called_off_when_the_remote_partner_declines() {
-    let venture = Box::pin(Venture::unfounded(|_| {})).await;
-    let Venture { town, country, .. } = &venture;
+    let venture = Box::pin(LinkedGroups::unfounded(|_| {})).await;
+    let LinkedGroups { town, country, .. } = &venture;
     let terms = ExecuteMsg::SetVentureTerms {
         terms: BooksTerms::new("books~EUR", venture.bakery.as_str(), Vec::new()),
         agree_by: Seconds::days(30).after(town.world.now().await),

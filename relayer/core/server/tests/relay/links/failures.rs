@@ -8,7 +8,7 @@ use harness::builders::account;
 
 use super::gate::Mode;
 use super::sites::{LEAD, Site, draft_terms, settle, sync, until, wait};
-use super::venture::{Venture, join};
+use super::venture::{LinkedGroups, join};
 
 /// Two sites with the terms of a link, for which neither has created its proxy.
 struct Unpaired {
@@ -106,7 +106,7 @@ async fn an_offer_that_the_partner_never_learns_of_becomes_a_fault() {
 
 #[tokio::test]
 async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
-    let mut venture = Venture::linked().await;
+    let mut venture = LinkedGroups::linked().await;
     let upper = venture.terms.upper.proxy.clone();
     let lower = venture.terms.lower.proxy.clone();
     let mut backup = venture.town.backup().await;
@@ -164,7 +164,7 @@ async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
 
 #[tokio::test]
 async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
-    let mut venture = Venture::linked().await;
+    let mut venture = LinkedGroups::linked().await;
     let upper = venture.terms.upper.proxy.clone();
     let lower = venture.terms.lower.proxy.clone();
     let farm = venture.farm.clone();
@@ -229,11 +229,11 @@ async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
 
 #[tokio::test]
 async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
-    let mut venture = Venture::linked().await;
+    let mut venture = LinkedGroups::linked().await;
     let upper = venture.terms.upper.proxy.clone();
     let lower = venture.terms.lower.proxy.clone();
     let url = venture.country.gate.url.clone();
-    let assert_stopped = async |venture: &Venture, fault: LinkFault| {
+    let assert_stopped = async |venture: &LinkedGroups, fault: LinkFault| {
         settle(&venture.sites()).await;
         let requests = venture.country.gate.requests();
         settle(&venture.sites()).await;
@@ -276,7 +276,7 @@ async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
 
 #[tokio::test]
 async fn profiles_stop_queueing_during_an_outage_unless_the_keys_change() {
-    let venture = Venture::linked().await;
+    let venture = LinkedGroups::linked().await;
     let country = &venture.country;
     let waiting = || country.status(&venture.terms.lower.proxy).waiting;
     venture.town.links().set_enabled(false).await.unwrap();

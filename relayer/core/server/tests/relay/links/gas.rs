@@ -12,11 +12,11 @@ use harness::builders::account;
 
 use super::gate::Mode;
 use super::sites::settle;
-use super::venture::Venture;
+use super::venture::LinkedGroups;
 
 #[tokio::test]
 async fn too_little_gas_consumes_no_statement() {
-    let mut venture = Venture::linked().await;
+    let mut venture = LinkedGroups::linked().await;
     let lower = venture.terms.lower.proxy.clone();
     let upper = venture.terms.upper.proxy.clone();
     venture.set_gates(Mode::Closed);

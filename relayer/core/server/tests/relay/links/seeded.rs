@@ -13,7 +13,7 @@ use test_support::effort::cases;
 
 use super::gate::Mode;
 use super::sites::{Backup, Site, describe, settle, sync, until, wait};
-use super::venture::{Venture, title};
+use super::venture::{LinkedGroups, title};
 
 /// The runs that share one pair of sites.
 const BATCH: u64 = 20;
@@ -36,7 +36,7 @@ const SCRIPT: [Step; 6] = [
 ];
 
 struct Run<'a> {
-    venture: &'a mut Venture,
+    venture: &'a mut LinkedGroups,
     dice: Dice,
     backups: [Backup; 2],
     amounts: Vec<u128>,
@@ -71,7 +71,7 @@ impl Run<'_> {
     }
 
     async fn bakery_votes(&self) {
-        let Venture { town, bakery, .. } = &*self.venture;
+        let LinkedGroups { town, bakery, .. } = &*self.venture;
         town.answer(bakery, Choice::Yes).await;
     }
 
@@ -80,7 +80,7 @@ impl Run<'_> {
             0 => (Choice::No, Signal::No),
             _ => (Choice::Yes, Signal::Yes),
         };
-        let Venture { country, farm, .. } = &*self.venture;
+        let LinkedGroups { country, farm, .. } = &*self.venture;
         for mirror in country.answer(farm, choice).await {
             self.log += &format!("\nthe farm votes {signal:?} on {}", mirror.title);
             self.votes.push((mirror.content_hash, signal));
@@ -101,7 +101,7 @@ impl Run<'_> {
             }
             2 | 3 => {
                 self.log += &format!("\n{name} is restored");
-                let Venture { town, country, .. } = &mut *self.venture;
+                let LinkedGroups { town, country, .. } = &mut *self.venture;
                 let site = if index == 0 { town } else { country };
                 site.restore(&mut self.backups[index]).await;
             }
@@ -158,7 +158,7 @@ impl Run<'_> {
 
     /// Returns the farm's vote as the joint group has counted it.
     async fn counted(&self, proposal: &ProposalView) -> Option<UpstreamBallot> {
-        let Venture {
+        let LinkedGroups {
             town, joint, terms, ..
         } = &*self.venture;
         let joint = town.world.contract(joint);
@@ -227,7 +227,7 @@ impl Run<'_> {
     }
 }
 
-async fn run(venture: &mut Venture, seed: u64) {
+async fn run(venture: &mut LinkedGroups, seed: u64) {
     let caterer = venture.town.world.address("caterer");
     let balance = venture.town.world.balance(&caterer).await;
     let backups = [venture.town.backup().await, venture.country.backup().await];
@@ -270,7 +270,7 @@ async fn run(venture: &mut Venture, seed: u64) {
 
 #[expect(clippy::print_stdout, reason = "a failure must name its seed")]
 async fn run_batch(seeds: Range<u64>) {
-    let mut venture = Venture::linked().await;
+    let mut venture = LinkedGroups::linked().await;
     for seed in seeds {
         println!("seed {seed}");
         Box::pin(run(&mut venture, seed)).await;

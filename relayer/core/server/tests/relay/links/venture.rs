@@ -10,7 +10,7 @@ use harness::builders::spend;
 use super::gate::Mode;
 use super::sites::{LEAD, Site, group_seat, pair, proposal, settle, until};
 
-pub struct Venture {
+pub struct LinkedGroups {
     pub town: Site,
     pub country: Site,
     pub bakery: String,
@@ -19,7 +19,7 @@ pub struct Venture {
     pub terms: Terms,
 }
 
-impl Venture {
+impl LinkedGroups {
     /// Creates the proxies. The joint group offers both partners a seat, but its founder must still send `found`.
     pub async fn unfounded(change: impl FnOnce(&mut CharterSpec)) -> Self {
         let mut town = Box::pin(Site::open("town-1", 0, &["bakery", "joint"])).await;

@@ -18,7 +18,7 @@ const GOVERNANCE_QUERIES: u64 = 3;
 
 /// A journal that follows a large group through a proxy that counts its queries.
 struct Watched {
-    club: Club,
+    club: FollowedGroup,
     proxy: Proxy,
     kept: Kept,
 }
@@ -27,7 +27,7 @@ impl Watched {
     async fn new() -> Self {
         let (world, group) = large_group().await;
         let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
-        let club = Club { world, group };
+        let club = FollowedGroup { world, group };
         let client = Client::connect(&proxy.url()).await.unwrap();
         let mut kept = club.journal("live", &client).await;
         kept.group().await;
@@ -35,7 +35,7 @@ impl Watched {
     }
 
     async fn send(&self, by: &str, message: ExecuteMsg) {
-        let Club { world, group } = &self.club;
+        let FollowedGroup { world, group } = &self.club;
         world.call(by, group, &message).await.unwrap();
     }
 
@@ -67,7 +67,7 @@ impl Watched {
 
     /// Opens a proposal on which all voters but the last have voted.
     async fn open_with_many_ballots(&mut self) -> ProposalId {
-        let Club { world, group } = &self.club;
+        let FollowedGroup { world, group } = &self.club;
         let proposal = world.propose("Ann", group, "A tent", vec![]).await;
         let view = world.proposal(group, proposal).await;
         let sign =
@@ -94,7 +94,7 @@ async fn each_change_costs_a_few_queries_and_rows() {
     assert_eq!(site.catch_up().await.1, ["delegations", "keys/0"]);
 
     let proposal = site.open_with_many_ballots().await;
-    let Club { world, group } = &site.club;
+    let FollowedGroup { world, group } = &site.club;
     let last = voter(VOTERS - 1);
     let ballots = vec![world.ballot(&last, group, proposal, Choice::Yes).await];
     site.send("founder", ExecuteMsg::CastBallots { proposal, ballots })
@@ -102,7 +102,7 @@ async fn each_change_costs_a_few_queries_and_rows() {
     let (queries, rows) = site.catch_up().await;
     assert_eq!(queries, 2, "the proposal and one ballot");
     assert_eq!(rows, ["ballots/1/2", "proposals/1"]);
-    let Club { world, group } = &site.club;
+    let FollowedGroup { world, group } = &site.club;
     world.vote("Cy", group, proposal, Choice::No).await;
     let (queries, rows) = site.catch_up().await;
     assert_eq!(
@@ -172,7 +172,7 @@ async fn each_change_costs_a_few_queries_and_rows() {
 
 #[tokio::test]
 async fn the_rows_of_earlier_releases_are_replaced_from_the_chain() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     club.pays(30).await;
     let mut kept = club.journal("live", &club.world.client).await;
     let state = kept.group().await.state.clone();

@@ -6,7 +6,7 @@ use folkmoot_journal::{Proposal, Snapshot};
 
 use super::*;
 
-impl Club {
+impl FollowedGroup {
     fn snapshot_file(&self) -> PathBuf {
         self.world.folder.path().join("snapshot")
     }
@@ -62,7 +62,7 @@ fn ids<'a>(proposals: impl Iterator<Item = &'a Proposal>) -> Vec<ProposalId> {
 
 #[tokio::test]
 async fn indexes_follow_a_proposal_that_ends_by_its_deadline() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let mut kept = club.resume("live").await;
     let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
     let old = club.pays(30).await;
@@ -88,7 +88,7 @@ async fn indexes_follow_a_proposal_that_ends_by_its_deadline() {
 
 #[tokio::test]
 async fn a_program_can_edit_its_copy_of_a_group() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
     let mut kept = club.journal("plain", &club.world.client).await;
     let mut group = Group::clone(&*kept.group().await);
@@ -100,7 +100,7 @@ async fn a_program_can_edit_its_copy_of_a_group() {
 
 #[tokio::test]
 async fn a_start_replays_only_the_events_after_the_snapshot() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let mut kept = club.resume("live").await;
     club.pays(30).await;
     let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
@@ -126,7 +126,7 @@ async fn a_start_replays_only_the_events_after_the_snapshot() {
 
 #[tokio::test]
 async fn a_rollback_reaches_into_the_snapshot_and_the_archive() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let mut kept = club.resume("live").await;
     let proposal = club.world.propose("Ann", &club.group, "Open", vec![]).await;
     let vote = async |name, choice| club.world.vote(name, &club.group, proposal, choice).await;
@@ -148,7 +148,7 @@ async fn a_rollback_reaches_into_the_snapshot_and_the_archive() {
 
 #[tokio::test]
 async fn a_snapshot_of_another_journal_or_a_damaged_one_is_not_used() {
-    let club = Club::founded().await;
+    let club = FollowedGroup::founded().await;
     let (mut first, mut second) = (club.resume("first").await, club.resume("second").await);
     first.group().await;
     club.pays(30).await;

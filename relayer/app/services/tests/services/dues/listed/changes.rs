@@ -8,11 +8,11 @@ use folkmoot_services::{members, personal_data};
 use harness::site::input;
 use serde_json::json;
 
-use super::Club;
+use super::DuesBook;
 
 const TASK: &str = "Confirm changes to the list";
 
-impl Club {
+impl DuesBook {
     /// Counts the rows of the list's tables that contain a word.
     pub(super) async fn traces_of(&self, word: &str) -> i64 {
         let visit = self.site.visit("Hana").await;
@@ -64,7 +64,7 @@ fn token_of(link: &PersonalLink) -> &str {
 
 #[tokio::test]
 async fn a_new_address_ends_the_link_that_was_mailed_to_the_old_one() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let mailed = club.link_for_nora().await;
     club.deliver(&mailed, Outcome::Sent).await;
     for email in ["quinn@example.net", "quinn@example.com"] {
@@ -80,7 +80,7 @@ async fn a_new_address_ends_the_link_that_was_mailed_to_the_old_one() {
 
 #[tokio::test]
 async fn a_new_address_stops_a_link_that_is_waiting_to_be_mailed() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let link = club.link_for_nora().await;
     let visit = club.site.visit("Nora").await;
     let cx = visit.context();
@@ -98,7 +98,7 @@ async fn a_new_address_stops_a_link_that_is_waiting_to_be_mailed() {
 
 #[tokio::test]
 async fn a_new_address_ends_a_link_that_is_just_being_mailed() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let link = club.link_for_nora().await;
     let visit = club.site.visit("Nora").await;
     let cx = visit.context();
@@ -116,7 +116,7 @@ async fn a_new_address_ends_a_link_that_is_just_being_mailed() {
 
 #[tokio::test]
 async fn a_new_address_leaves_a_printed_link_working() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let printed = club.link_for_nora().await;
     club.deliver(&printed, Outcome::Printed).await;
     let edit = json!({ "edit": { "email": "quinn@example.net" } });
@@ -126,7 +126,7 @@ async fn a_new_address_leaves_a_printed_link_working() {
 
 #[tokio::test]
 async fn an_edit_needs_the_keeper_and_a_second_member_and_is_logged_and_reported() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let edit = json!({ "edit": { "name": "Nora Quinn", "email": "quinn@example.net" } });
     assert_eq!(
         club.ask("Hugo", nora, edit.clone())
@@ -170,7 +170,7 @@ async fn an_edit_needs_the_keeper_and_a_second_member_and_is_logged_and_reported
 
 #[tokio::test]
 async fn identical_requests_at_the_same_moment_wait_as_one() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let ask = || club.ask("Hana", nora, json!("end"));
     let (first, second, third) = tokio::join!(ask(), ask(), ask());
     assert!(first.unwrap() && second.unwrap() && third.unwrap());
@@ -181,7 +181,7 @@ async fn identical_requests_at_the_same_moment_wait_as_one() {
 
 #[tokio::test]
 async fn a_change_lapses_when_it_is_discarded_or_its_member_signs_in() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.ask("Hana", nora, json!("end")).await.unwrap();
     club.answer_list("Hedy", false).await.unwrap();
     let edit = json!({ "edit": { "email": "thief@example.net" } });
@@ -200,7 +200,7 @@ async fn a_change_lapses_when_it_is_discarded_or_its_member_signs_in() {
 
 #[tokio::test]
 async fn ending_stops_the_dues_and_keeps_the_debt_and_restoring_skips_the_gap() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.wait_until("2026-03-10").await;
     let links = club.site.issue_links("Hana", &club.address).await;
     club.change(nora, json!("end")).await;
@@ -231,7 +231,7 @@ async fn ending_stops_the_dues_and_keeps_the_debt_and_restoring_skips_the_gap() 
 
 #[tokio::test]
 async fn where_only_two_have_signed_in_silence_confirms_after_two_weeks() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.leave("Hugo").await;
     assert!(club.ask("Hana", nora, json!("end")).await.unwrap());
     club.site.wait(14 * 86_400).await;
@@ -242,7 +242,7 @@ async fn where_only_two_have_signed_in_silence_confirms_after_two_weeks() {
 #[tokio::test]
 async fn the_keeper_exports_and_erases_her_data_and_the_amounts_stay() {
     for privacy in ["members", "public"] {
-        let club = Club::founded_by(super::founders().with(&[("privacy", privacy)])).await;
+        let club = DuesBook::founded_by(super::founders().with(&[("privacy", privacy)])).await;
         let nora = club.account_named("Nora").await.unwrap();
         club.change(nora, json!({ "edit": { "name": "Nora Quinn" } }))
             .await;
@@ -269,7 +269,7 @@ async fn the_keeper_exports_and_erases_her_data_and_the_amounts_stay() {
 
 #[tokio::test]
 async fn a_members_erasure_spares_the_entry_that_shares_his_address() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.change(nora, json!({ "edit": { "email": "hugo@example.org" } }))
         .await;
     club.forget_after_181_days().await;

@@ -11,13 +11,13 @@ use folkmoot_services::permissions::Operation;
 use harness::site::{input, unix_time};
 use serde_json::json;
 
-use super::Club;
+use super::DuesBook;
 use crate::officers_notices::StoredTitles;
 
 const HUGO: SeatId = SeatId(2);
 const HEDY: SeatId = SeatId(3);
 
-impl Club {
+impl DuesBook {
     async fn removal(&self) -> Removal {
         let visit = self.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&self.address);
@@ -68,7 +68,7 @@ impl Club {
 
 #[tokio::test]
 async fn one_removal_ends_the_seats_of_several_ended_entries_and_lowers_the_sites_quorum() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.site.join_late("Hana", &club.address, "Nora").await;
     club.site.join_late("Hana", &club.address, "Walt").await;
     for member in [HUGO, nora] {
@@ -92,7 +92,7 @@ async fn one_removal_ends_the_seats_of_several_ended_entries_and_lowers_the_site
 
 #[tokio::test]
 async fn an_opponent_whom_two_officers_have_ended_votes_and_is_a_member_again() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     club.wait_until("2026-03-10").await;
     club.change(HUGO, json!("end")).await;
     club.wait_until("2026-06-10").await;
@@ -121,7 +121,7 @@ async fn an_opponent_whom_two_officers_have_ended_votes_and_is_a_member_again() 
 
 #[tokio::test]
 async fn only_the_member_himself_restores_his_membership_without_a_second_member() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     club.change(HUGO, json!("end")).await;
     let refusal = club.ask("Hedy", HUGO, json!("restore")).await.unwrap_err();
     assert_eq!(refusal.status, 403);
@@ -135,7 +135,7 @@ async fn only_the_member_himself_restores_his_membership_without_a_second_member
 
 #[tokio::test]
 async fn an_ended_member_is_mailed_only_what_protects_his_vote() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     club.change(HUGO, json!("end")).await;
     club.propose("Sell the hut", json!([])).await;
     let appointment = json!([{ "appoint": { "seat": 3, "role": "chair" } }]);
@@ -153,7 +153,7 @@ async fn an_ended_member_is_mailed_only_what_protects_his_vote() {
 
 #[tokio::test]
 async fn an_officers_dues_stop_at_once_but_her_removal_waits_until_she_has_left_office() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     club.change(HEDY, json!("end")).await;
     club.wait_until("2026-04-10").await;
     assert_eq!(club.debt(HEDY).await, 5_000);
@@ -166,7 +166,7 @@ async fn an_officers_dues_stop_at_once_but_her_removal_waits_until_she_has_left_
 
 #[tokio::test]
 async fn the_chair_ends_the_secretarys_membership_and_nobody_inherits_her_powers() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     let hana = SeatId(1);
     assert!(club.ask("Hedy", hana, json!("end")).await.unwrap());
     club.answer_list("Hana", true).await.unwrap();
@@ -188,7 +188,7 @@ async fn the_chair_ends_the_secretarys_membership_and_nobody_inherits_her_powers
 
 #[tokio::test]
 async fn an_ended_members_task_can_be_passed_on() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let pass_to = async |id, member| {
         let visit = club.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&club.address);

@@ -8,9 +8,9 @@ use folkmoot_services::register::members::{MemberList, set_mail_stopped};
 use folkmoot_services::subscriptions::listed::set_switched_to_letters;
 use serde_json::json;
 
-use super::Club;
+use super::DuesBook;
 
-impl Club {
+impl DuesBook {
     /// Returns Eleanora's number.
     async fn invite_eleanora(&self) -> SeatId {
         let person = Person {
@@ -45,7 +45,7 @@ impl Club {
 #[tokio::test]
 async fn a_member_keeps_her_membership_address_and_wish_whichever_account_remains() {
     for keeps_own_account in [true, false] {
-        let (club, nora) = Club::with_absent_members().await;
+        let (club, nora) = DuesBook::with_absent_members().await;
         let visit = club.site.visit("Hana").await;
         let cx = visit.context();
         set_mail_stopped(cx.db, &club.address, nora, true, cx.now())
@@ -71,7 +71,7 @@ async fn a_member_keeps_her_membership_address_and_wish_whichever_account_remain
 #[tokio::test]
 async fn a_switch_to_letters_stays_the_secretarys_whichever_account_remains() {
     for keeps_own_account in [true, false] {
-        let (club, nora) = Club::with_absent_members().await;
+        let (club, nora) = DuesBook::with_absent_members().await;
         let visit = club.site.visit("Hana").await;
         let (cx, group) = visit.in_group(&club.address);
         let list = MemberList::of(cx, group);
@@ -87,7 +87,7 @@ async fn a_switch_to_letters_stays_the_secretarys_whichever_account_remains() {
 
 #[tokio::test]
 async fn a_member_is_not_joined_to_the_account_of_an_ended_seat() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.change(nora, json!({ "edit": { "name": "Hugo" } }))
         .await;
     club.change(SeatId(2), json!("end")).await;

@@ -8,9 +8,9 @@ use folkmoot_services::register::members::{ListKind, ListedFigures};
 use harness::site::input;
 use serde_json::{Value, json};
 
-use super::Club;
+use super::DuesBook;
 
-impl Club {
+impl DuesBook {
     async fn drafts(&self, name: &str, rows: Value) -> Value {
         let visit = self.site.visit(name).await;
         let (cx, group) = visit.in_group(&self.address);
@@ -28,7 +28,7 @@ impl Club {
 
 #[tokio::test]
 async fn a_row_drafts_a_change_only_to_the_member_without_a_seat_whom_it_names() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let row = |name: &str, email: &str| json!({ "name": name, "email": email });
     let lapsed = json!({ "name": "Nora", "email": "nora@example.org", "lapsed": "Left" });
     for (row, change) in [
@@ -64,7 +64,7 @@ async fn a_row_drafts_a_change_only_to_the_member_without_a_seat_whom_it_names()
 
 #[tokio::test]
 async fn an_addition_needs_an_admission_and_a_former_member_gets_her_account_back() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.change(nora, json!("end")).await;
     club.wait_until("2026-06-05").await;
     let person = |name: &str| Person {

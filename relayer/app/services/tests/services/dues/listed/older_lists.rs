@@ -5,15 +5,15 @@ use folkmoot_services::members;
 use folkmoot_services::register::{PrivateText, TextKind, add_texts};
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 const TASK: &str = "Check who is a member";
 const NORA: SeatId = SeatId(4_000_020_000);
 const WALT: SeatId = SeatId(4_000_020_001);
 
 /// Stores and approves a list of Nora and Walt as that release wrote it.
-async fn released_club() -> Club {
-    let club = Club::new().await;
+async fn released_club() -> DuesBook {
+    let club = DuesBook::new().await;
     club.wait_until("2026-02-20").await;
     club.set_dues(rate(5_000, "month", "2026-02-01")).await;
     let mut texts =
@@ -50,7 +50,7 @@ async fn released_club() -> Club {
 }
 
 /// Deletes the rows and names, as that release did after 180 days.
-async fn lose_names(club: &Club) {
+async fn lose_names(club: &DuesBook) {
     let visit = club.site.visit("Hana").await;
     let mut transaction = visit.context().db.begin_write().await.unwrap();
     let db = transaction.connection();
@@ -64,7 +64,7 @@ async fn lose_names(club: &Club) {
     transaction.commit().await.unwrap();
 }
 
-async fn lost_names(club: &Club) -> Vec<SeatId> {
+async fn lost_names(club: &DuesBook) -> Vec<SeatId> {
     let visit = club.site.visit("Hana").await;
     let (cx, group) = visit.in_group(&club.address);
     members::lost_names(cx, group).await.unwrap()

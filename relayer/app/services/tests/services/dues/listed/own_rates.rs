@@ -9,11 +9,11 @@ use folkmoot_services::register::members::{ListKind, ListedFigures};
 use harness::site::input;
 use serde_json::json;
 
-use super::{Club, rate};
+use super::{DuesBook, rate};
 
 const TASK: &str = "Choose a new member's dues";
 
-impl Club {
+impl DuesBook {
     /// Hedy drafts these monthly amounts, and Hana confirms the draft.
     async fn list_dues(&self, first_day: &str, amounts: &[(SeatId, i64)]) {
         let parts = amounts.iter().map(|(account, amount)| {
@@ -68,7 +68,7 @@ impl Club {
 
 #[tokio::test]
 async fn a_member_sees_and_is_told_only_his_own_rates() {
-    let (club, nora) = Club::with_fees().await;
+    let (club, nora) = DuesBook::with_fees().await;
     club.wait_until("2026-03-20").await;
     assert_eq!(club.debt(nora).await, 13_000);
     club.set_dues(rate(5_150, "month", "2026-04-01")).await;
@@ -84,7 +84,7 @@ async fn a_member_sees_and_is_told_only_his_own_rates() {
 
 #[tokio::test]
 async fn a_buyer_in_mid_month_owes_nothing_until_the_treasurer_has_chosen() {
-    let (club, nora) = Club::with_fees().await;
+    let (club, nora) = DuesBook::with_fees().await;
     club.wait_until("2026-06-16").await;
     club.change(nora, json!("end")).await;
     let kim = club.admit_kim(None).await;
@@ -102,7 +102,7 @@ async fn a_buyer_in_mid_month_owes_nothing_until_the_treasurer_has_chosen() {
 
 #[tokio::test]
 async fn the_treasurer_can_give_a_buyer_the_usual_rate_from_any_day() {
-    let (club, _) = Club::with_fees().await;
+    let (club, _) = DuesBook::with_fees().await;
     club.wait_until("2026-06-16").await;
     let kim = club.admit_kim(None).await;
     club.correct(json!({ "usual_rate": { "account": kim, "first_day": "2026-06-16" } }))
@@ -112,7 +112,7 @@ async fn the_treasurer_can_give_a_buyer_the_usual_rate_from_any_day() {
 
 #[tokio::test]
 async fn a_new_members_listed_dues_are_a_draft_from_the_next_period() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     club.wait_until("2026-06-16").await;
     let kim = club.admit_kim(Some(9_000)).await;
     assert_eq!(club.debt(kim).await, 0);

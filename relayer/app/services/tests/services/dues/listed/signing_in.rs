@@ -8,11 +8,11 @@ use folkmoot_services::register::members::MemberList;
 use folkmoot_services::{Error, books, personal_data};
 use serde_json::json;
 
-use super::Club;
+use super::DuesBook;
 
 const APPLICATIONS: &str = "People have asked to join";
 
-impl Club {
+impl DuesBook {
     async fn invite_member(&self, number: SeatId) -> Result<ProposedList, Error> {
         let visit = self.site.visit(self.voters[0]).await;
         let (cx, group) = visit.in_group(&self.address);
@@ -50,7 +50,7 @@ impl Club {
 
 #[tokio::test]
 async fn she_asks_a_year_later_and_keeps_her_account_and_bank_reference() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     club.pay(nora.0, 25_000).await;
     club.change(nora, json!({ "edit": { "email": "nora@example.net" } }))
         .await;
@@ -83,7 +83,7 @@ async fn she_asks_a_year_later_and_keeps_her_account_and_bank_reference() {
 
 #[tokio::test]
 async fn an_entry_has_at_most_one_seat_or_open_place() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     assert!(club.invite_member(nora).await.is_err());
     club.apply("Nora", "nora@example.org").await;
     assert!(club.has_task("Hana", "has asked for a link").await);
@@ -114,7 +114,7 @@ async fn an_entry_has_at_most_one_seat_or_open_place() {
 
 #[tokio::test]
 async fn removing_the_wrong_person_only_detaches_the_seat() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let mut links = club.site.issue_links("Hana", &club.address).await;
     links.retain(|link| link.name == "Nora");
     links[0].name = "Mallory".to_owned();
@@ -143,7 +143,7 @@ async fn removing_the_wrong_person_only_detaches_the_seat() {
 
 #[tokio::test]
 async fn after_the_inviter_has_left_the_members_stay_and_applications_arrive() {
-    let (mut club, nora) = Club::with_absent_members().await;
+    let (mut club, nora) = DuesBook::with_absent_members().await;
     // Kim shares Nora's address, but is somebody else.
     club.apply("Kim", "nora@example.org").await;
     assert!(club.has_task("Hana", APPLICATIONS).await);
@@ -158,7 +158,7 @@ async fn after_the_inviter_has_left_the_members_stay_and_applications_arrive() {
 
 #[tokio::test]
 async fn a_row_with_her_first_reference_matches_income_that_was_recorded_for_her_seat() {
-    let (club, nora) = Club::with_absent_members().await;
+    let (club, nora) = DuesBook::with_absent_members().await;
     let reference = club.account("Hana", nora.0).await.unwrap().reference;
     let of_seat = club.account("Hana", 1).await.unwrap().reference;
     let printed = books::printed_reference;
@@ -179,7 +179,7 @@ async fn a_row_with_her_first_reference_matches_income_that_was_recorded_for_her
 
 #[tokio::test]
 async fn requests_of_one_block_are_listed_and_paged_in_the_order_of_their_arrival() {
-    let (club, _) = Club::with_absent_members().await;
+    let (club, _) = DuesBook::with_absent_members().await;
     let names = ["Zoe", "Abe", "Max", "Bea", "Yan", "Cal", "Wyn"];
     for name in names {
         club.apply(name, &format!("{name}@example.net")).await;

@@ -7,6 +7,10 @@ use std::sync::{Arc, Mutex, mpsc};
 
 /// Stands for the end of a message, where a [policy](Mailbox::apply) otherwise gets a command.
 pub const END_OF_MESSAGE: &str = ".";
+/// The replies with which two providers report a spent daily quota.
+pub const GMAIL_QUOTA: &str = "550 5.4.5 Daily user sending limit exceeded.";
+pub const MICROSOFT_QUOTA: &str =
+    "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException";
 
 type Policy = Box<dyn FnMut(&str) -> Option<&'static str> + Send>;
 

@@ -54,50 +54,6 @@ async fn a_confirmation_that_was_not_sent_leaves_the_subscription_as_it_was() {
 }
 
 #[tokio::test]
-async fn a_failed_login_ends_the_round_and_the_waits_grow() {
-    let club = Club::with_mail_due().await;
-    club.mailbox.refuse("AUTH", "535 5.7.8 wrong password");
-    for (minutes, logins) in [(0, 1), (4, 0), (1, 1), (9, 0), (1, 1)] {
-        assert_eq!(club.mail_after(minutes).await, [""; 0]);
-        let found = club.mailbox.new_commands("AUTH").len();
-        assert_eq!(found, logins, "after {minutes} more minutes");
-    }
-    club.mailbox.refuse_nothing();
-    assert_eq!(club.mail_after(20).await.len(), 2);
-}
-
-#[tokio::test]
-async fn a_rejected_recipient_is_not_tried_again() {
-    let club = Club::with_mail_due().await;
-    club.mailbox.refuse("RCPT TO:<eve@", "550 no such user");
-    assert_eq!(club.mail().await.len(), 1);
-    assert_eq!(club.mailbox.new_commands("RCPT").len(), 2);
-    club.mail_after(10).await;
-    assert_eq!(club.mailbox.new_commands("RCPT"), [""; 0]);
-}
-
-#[tokio::test]
-async fn a_deferred_mail_waits_and_delays_no_other() {
-    for reply in ["451 4.7.1 greylisted", "554 5.7.1 relay access denied"] {
-        let club = Club::with_mail_due().await;
-        club.mailbox.refuse("RCPT TO:<eve@", reply);
-        assert!(club.mail().await.concat().contains("To: fay@"));
-        club.mailbox.refuse_nothing();
-        assert_eq!(club.mail_after(4).await, [""; 0], "{reply}");
-        assert!(club.mail_after(1).await.concat().contains("To: eve@"));
-    }
-}
-
-#[tokio::test]
-async fn a_rejected_greeting_loses_no_mail() {
-    let club = Club::with_mail_due().await;
-    club.mailbox.refuse("EHLO", "550 not from you");
-    assert_eq!(club.mail().await, [""; 0]);
-    club.mailbox.refuse_nothing();
-    assert_eq!(club.mail_after(5).await.len(), 2);
-}
-
-#[tokio::test]
 async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     let mut club = Club::open().await;
     club.config.limits.max_requests_at_once = 1;
@@ -117,46 +73,6 @@ async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     let fields = [("mail", "eve@example.org"), ("often", "each")];
     let (page, ()) = tokio::join!(eve.send("subscribe", &fields), probe);
     page.shows(200, "We sent a confirmation link");
-}
-
-#[tokio::test]
-async fn only_a_reply_that_names_the_recipient_drops_a_mail() {
-    let club = Club::with_mail_due().await;
-    for reply in [
-        "550 Sender verify failed",
-        "550-Verification failed for <club@example.org>\r\n550-No such user\r\n550 Sender verify failed",
-        "550 5.1.0 <club@example.org>: Sender address rejected: User unknown in virtual mailbox table",
-        "550 5.1.1 <club@example.org>: Sender address rejected: User unknown",
-        "550 relay not permitted",
-        "554 Your IP address is on a block list",
-    ] {
-        club.mailbox.refuse("RCPT", reply);
-        assert_eq!(club.mail_after(120).await, [""; 0]);
-        assert_eq!(club.mailbox.new_commands("RCPT").len(), 2, "before {reply}");
-        assert_eq!(club.mail_health().await.0, "warning", "{reply}");
-    }
-    club.mailbox.refuse_nothing();
-    assert_eq!(club.mail_after(120).await.len(), 2);
-    assert_eq!(club.mail_health().await.0, "ok");
-}
-
-#[test]
-fn trying_the_settings_finds_a_sender_that_is_refused_late() {
-    let mailbox = harness::browser::Mailbox::open();
-    let mail = folkmoot_mail::Mail::new(&mailbox.url, "club@example.org").unwrap();
-    let words = folkmoot_words::Words::default();
-    for (reply, works) in [
-        ("550 Sender verify failed", false),
-        ("550 relay not permitted", false),
-        // An address that only sends needs no mailbox.
-        ("550 5.1.1 no such user", true),
-        ("450 4.7.1 sender greylisted", true),
-    ] {
-        mailbox.refuse("RCPT", reply);
-        let tried = mail.try_out(&words, "http://localhost");
-        assert_eq!(tried.is_ok(), works, "{reply}: {tried:?}");
-    }
-    assert_eq!(mailbox.new_mail(), [""; 0]);
 }
 
 #[tokio::test]
@@ -183,66 +99,6 @@ async fn a_meetings_notice_names_the_members_whom_it_did_not_reach() {
     eve.send("send-notice", &[]).await;
     club.mail().await;
     eve.open(&notice).await.shows(200, "printed copy (2)");
-}
-
-#[tokio::test]
-async fn one_subscribers_error_stops_nobody_else_and_an_idle_round_writes_nothing() {
-    let club = Club::on_files().await;
-    club.subscribe("Eve", "eve@example.org").await;
-    club.subscribe("Fay", "fay@example.org").await;
-    club.mail().await;
-    club.world.advance(60).await;
-    club.world
-        .propose("Ann", &club.group, "A boat", vec![])
-        .await;
-    let mut db = connect(&club.config.database.with_extension("pages.sqlite")).await;
-    let fault = "CREATE TRIGGER fault BEFORE INSERT ON mailed \
-        WHEN NEW.wallet = (SELECT wallet FROM subscriptions WHERE address = 'eve@example.org') \
-        BEGIN SELECT RAISE(ABORT, 'damaged'); END";
-    for (statement, recipient) in [(fault, "To: fay@"), ("DROP TRIGGER fault", "To: eve@")] {
-        folkmoot_database::execute(&mut db, statement)
-            .await
-            .unwrap();
-        let mails = club.mail().await;
-        assert!(
-            mails.len() == 1 && mails[0].contains(recipient),
-            "{mails:?}"
-        );
-    }
-
-    let before = data_version(&mut db).await;
-    club.world.advance(60).await;
-    assert_eq!(club.mail().await, [""; 0]);
-    club.relay.site().unwrap().clean_up().await;
-    assert_eq!(data_version(&mut db).await, before);
-}
-
-#[tokio::test]
-async fn a_round_skips_an_unchanged_group_until_its_next_deadline() {
-    let club = Club::on_files().await;
-    club.subscribe("Eve", "eve@example.org").await;
-    club.mail().await;
-    club.world.advance(60).await;
-    let group = &club.group;
-    club.world.propose("Ann", group, "A boat", vec![]).await;
-    assert_eq!(club.mail().await.len(), 1);
-
-    // Without the record, any round that visits Eve mails her again.
-    let mut db = connect(&club.config.database.with_extension("pages.sqlite")).await;
-    let deleted = folkmoot_database::execute(&mut db, "DELETE FROM mailed").await;
-    deleted.unwrap();
-    for seconds in [60, 3 * 3_600, DAY] {
-        club.world.advance(seconds).await;
-        assert_eq!(club.mail().await, [""; 0], "after {seconds} seconds");
-    }
-    club.world.advance(DAY).await;
-    assert!(club.mail().await.concat().contains("last chance"));
-}
-
-/// Returns a number that changes whenever another connection writes to the SQLite file.
-async fn data_version(db: &mut sqlx::AnyConnection) -> i64 {
-    let version = sqlx::query_scalar("PRAGMA data_version");
-    version.fetch_one(db).await.unwrap()
 }
 
 impl Coop {

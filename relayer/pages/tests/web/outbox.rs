@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
 use harness::browser::{Browser, between};
-use harness::mailbox::END_OF_MESSAGE;
+use harness::mailbox::{END_OF_MESSAGE, GMAIL_QUOTA, MICROSOFT_QUOTA};
 use harness::wait::wait_for;
 
 use super::coop::{Coop, LIST};
@@ -19,9 +19,6 @@ const RATE_LIMIT: &str = "454 Throttling failure: Maximum sending rate exceeded.
 const MINUTE_LIMIT: &str =
     "421 4.4.2 Message submission rate for this client has exceeded the configured limit";
 const LOGIN_LIMIT: &str = "454 4.7.0 Too many login attempts, please try again later.";
-const GMAIL_QUOTA: &str = "550 5.4.5 Daily user sending limit exceeded.";
-const MICROSOFT_QUOTA: &str =
-    "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException";
 const WRONG_PASSWORD: &str = "535 5.7.8 Username and Password not accepted";
 
 pub(super) const LIMITS: [&str; 5] = [
@@ -163,82 +160,6 @@ async fn one_login_serves_a_whole_list_and_no_recipient_holds_up_another() {
 }
 
 #[tokio::test]
-async fn a_spent_daily_quota_loses_no_notice_even_across_a_restart() {
-    let mut club = Club::with_mail_due().await;
-    for (command, reply) in [("RCPT", GMAIL_QUOTA), (END_OF_MESSAGE, MICROSOFT_QUOTA)] {
-        club.mailbox.refuse(command, reply);
-        assert_eq!(club.mail().await, [""; 0]);
-        // All mail waits, so the second member's wasn't tried.
-        assert_eq!(club.mailbox.new_commands("RCPT").len(), 1, "{reply}");
-        let (level, found) = club.mail_health().await;
-        assert_eq!(level, "warning");
-        assert!(
-            found.contains("daily limit") && found.contains("2 messages"),
-            "{found}"
-        );
-        club.mailbox.refuse_nothing();
-        club = club.restarted().await;
-    }
-    assert_eq!(club.mail().await.len(), 2);
-    assert_eq!(club.mail_health().await.0, "ok");
-}
-
-#[tokio::test]
-async fn refused_mail_is_reported_with_the_servers_reason_also_while_other_mail_leaves() {
-    let club = Club::with_mail_due().await;
-    let unverified = "554 Message rejected: Email address is not verified: eve@example.org";
-    club.mailbox.refuse(END_OF_MESSAGE, unverified);
-    assert_eq!(club.mail().await, [""; 0]);
-    let (level, found) = club.mail_health().await;
-    assert_eq!(level, "warning");
-    assert!(found.contains("2 recipients"), "{found}");
-    assert!(
-        found.contains("Email address is not verified") && !found.contains('@'),
-        "{found}"
-    );
-
-    club.mailbox.refuse("RCPT TO:<eve@", "451 4.7.1 greylisted");
-    assert_eq!(club.mail_after(5).await.len(), 1);
-    let (level, found) = club.mail_health().await;
-    assert_eq!(level, "ok");
-    assert!(
-        found.contains("1 recipient. Details: 451 4.7.1 greylisted"),
-        "{found}"
-    );
-
-    club.mailbox.refuse_nothing();
-    assert_eq!(club.mail_after(10).await.len(), 1);
-    assert!(club.mail_health().await.1.starts_with("Working"));
-}
-
-#[tokio::test]
-async fn refused_content_is_dropped_only_once_other_mail_is_accepted() {
-    const SPAM: &str = "554 5.7.1 looks like spam";
-    let club = Club::with_mail_due().await;
-    club.mailbox.refuse(END_OF_MESSAGE, SPAM);
-    for _ in 0..8 {
-        assert_eq!(club.mail_after(120).await, [""; 0]);
-        assert_eq!(club.mailbox.new_commands("RCPT").len(), 2);
-    }
-
-    let mut is_for_eve = false;
-    club.mailbox.apply(move |line| {
-        if line.starts_with("RCPT") {
-            is_for_eve = line.contains("eve@");
-        }
-        (line == END_OF_MESSAGE && is_for_eve).then_some(SPAM)
-    });
-    assert_eq!(club.mail_after(120).await.len(), 1);
-    club.mail_after(120).await;
-    club.mailbox.new_commands("");
-    club.mail_after(120).await;
-    assert_eq!(club.mailbox.new_commands("RCPT"), [""; 0]);
-    let (level, found) = club.mail_health().await;
-    assert_eq!(level, "warning");
-    assert!(found.contains("looks like spam"), "{found}");
-}
-
-#[tokio::test]
 async fn unsent_invitations_show_at_once_after_a_failure_or_a_restart() {
     let mut coop = Coop::create("names", LIST).await;
     let task = "Send the invitations";
@@ -350,40 +271,6 @@ async fn a_recovery_warning_waits_longer_each_time_and_goes_before_invitations()
     let is_invitation = |mail: &String| recipient(mail).starts_with("person");
     let notices = &mails[..mails.iter().position(is_invitation).unwrap()];
     assert!(notices.iter().any(|mail| mail.contains(&code)), "{mails:?}");
-}
-
-#[tokio::test]
-async fn a_password_is_sent_without_tls_only_on_loopback_or_by_an_explicit_setting() {
-    let mut club = Club::with_mail_due().await;
-    // The system resolves this to the test's own server, but the web app doesn't take it for loopback.
-    let elsewhere = club.mailbox.url.replace("127.0.0.1", "127.1");
-    for query in ["", "?tls=opportunistic"] {
-        club = club
-            .restarted_with_mail(&format!("{elsewhere}{query}"))
-            .await;
-        assert_eq!(club.mail().await, [""; 0]);
-        assert_eq!(club.mailbox.new_commands("AUTH"), [""; 0]);
-        let (_, found) = club.mail_health().await;
-        assert!(found.contains("no encryption"), "{found}");
-    }
-    club = club
-        .restarted_with_mail(&format!("{elsewhere}?tls=none"))
-        .await;
-    assert_eq!(club.mail().await.len(), 2);
-}
-
-#[tokio::test]
-async fn mail_without_a_password_also_needs_tls_to_leave_the_machine() {
-    let mut club = Club::with_mail_due().await;
-    let elsewhere = club.mailbox.url.replace("club:secret@127.0.0.1", "127.1");
-    club = club.restarted_with_mail(&elsewhere).await;
-    assert_eq!(club.mail().await, [""; 0]);
-    assert_eq!(club.mailbox.new_commands("MAIL"), [""; 0]);
-    let (_, found) = club.mail_health().await;
-    assert!(
-        found.contains("no encryption") && found.contains("tls=none"),
-        "{found}"
-    );
 }
 
 #[tokio::test]

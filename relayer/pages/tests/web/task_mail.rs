@@ -5,7 +5,6 @@ use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::SeatId;
 use harness::browser::{Browser, between};
 use harness::builders::ethereum;
-use harness::mailbox::END_OF_MESSAGE;
 use harness::world::GENESIS;
 
 use super::coop::Coop;
@@ -156,23 +155,6 @@ async fn news_comes_in_one_summary_that_outlasts_an_outage_and_a_restart() {
     assert_eq!(summary.matches("result of").count(), 2, "{summary}");
     assert!(!summary.contains("is open until"), "{summary}");
     assert_eq!(coop.club.mail_by_morning().await, [""; 0]);
-}
-
-#[tokio::test]
-async fn a_message_that_the_server_refuses_holds_up_no_later_vote() {
-    let club = Club::with_mail_due().await;
-    club.mailbox
-        .refuse(END_OF_MESSAGE, "554 5.7.1 looks like spam");
-    assert_eq!(club.mail().await, [""; 0]);
-    club.world
-        .propose("Ann", &club.group, "An oar", vec![])
-        .await;
-    club.settles().await;
-    club.mailbox.refuse_nothing();
-    let [first, second] = mails_to("eve@", club.mail_after(5).await)
-        .try_into()
-        .unwrap();
-    assert!(first.contains("An oar") && second.contains("A boat"));
 }
 
 #[tokio::test]

@@ -3,9 +3,12 @@
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ContentView, QueryMsg};
 use folkmoot_rules::{Choice, ProposalId};
+use folkmoot_services::subscriptions::mail::subscribe_invitee;
 
-use super::Club;
+use super::{Club, email_of};
 use crate::browser::{Browser, between};
+use crate::keys::key_of;
+use crate::site::Visit;
 use crate::world::DAY;
 
 impl Club {
@@ -56,6 +59,14 @@ impl Club {
             .open(&receipt)
             .await
             .shows(200, "data-state=\"counted\"");
+    }
+
+    /// Subscribes a member at their [usual address](email_of), as a mailed invitation does.
+    pub async fn gets_mail(&self, name: &str) {
+        let visit = Visit::of(self.relay.site().unwrap(), Some(&key_of(name))).await;
+        let address = email_of(name);
+        let subscribing = subscribe_invitee(visit.context(), &address, &self.group);
+        subscribing.await.unwrap();
     }
 
     /// Returns the confirmation mail, which is empty if the address was confirmed already.

@@ -138,8 +138,8 @@ impl Club {
     /// Eve and Fay each have one mail due.
     pub async fn with_mail_due() -> Self {
         let club = Self::open().await;
-        club.subscribe("Eve", "eve@example.org").await;
-        club.subscribe("Fay", "fay@example.org").await;
+        club.gets_mail("Eve").await;
+        club.gets_mail("Fay").await;
         club.mail().await;
         club.world.advance(60).await;
         let group = &club.group;

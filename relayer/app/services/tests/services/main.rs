@@ -8,6 +8,7 @@ mod books;
 mod discussion;
 mod dues;
 mod links;
+mod mail;
 mod meetings;
 mod notices;
 mod officers_notices;

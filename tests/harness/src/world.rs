@@ -67,9 +67,11 @@ impl StoppedWorld {
         } = self;
         let mut chain = spawn(chain_config.clone()).await.unwrap();
         chain.serve_in_process();
+        let clock = Arc::new(ManualClock::at(GENESIS));
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
-            clock: Arc::new(ManualClock::at(GENESIS)),
+            site_clock: Arc::new(ClockWithOutages::new(Arc::clone(&clock))),
+            clock,
             http: http::client(),
             chain,
             folder,
@@ -126,6 +128,7 @@ impl World {
     /// Restarts the chain with today's contract, which migrates every group as a site's upgrade does.
     pub async fn upgraded(self) -> Self {
         let clock = Arc::clone(&self.clock);
+        let site_clock = Arc::clone(&self.site_clock);
         let mut stopped = self.stopped().await;
         stopped.chain_config.codes = vec![group_code()];
         // Only a site's chain migrates at its start, but its clock can't be advanced.
@@ -137,6 +140,7 @@ impl World {
         migrated.shutdown().await.unwrap();
         Self {
             clock,
+            site_clock,
             ..stopped.start().await
         }
     }

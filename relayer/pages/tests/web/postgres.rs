@@ -105,12 +105,12 @@ async fn the_other_process_takes_over_from_one_that_is_killed() {
     let second = second_process(&club).await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.sign_in(&club.at("talk")).await;
-    let (world, id) = (&club.world, ProposalId(1));
+    let (world, id) = (&club.site.world, ProposalId(1));
     world.vote("Ann", &club.group, id, Choice::Yes).await;
     club.settles().await;
 
     // Dropping a relayer aborts its tasks without any clean-up.
-    drop(std::mem::replace(&mut club.relay, second));
+    drop(std::mem::replace(&mut club.site.relay, second));
     let mut receipts = Vec::new();
     for voter in ["Eve", "Fay"] {
         receipts.push(

@@ -115,7 +115,7 @@ impl Bookkeeper {
     async fn subscribe(&self, database: &Path) -> Result<(), Failure> {
         let mut keys = vec![key_of(TREASURER), self.world.address(SECOND)];
         keys.extend((2..MEMBERS).map(|nth| key_of(&data::key_name(nth))));
-        let club = default_site::Bookkeeper {
+        let club = default_site::Population {
             address: self.group.clone(),
             keys,
             proposals: Vec::new(),

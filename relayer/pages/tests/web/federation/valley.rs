@@ -32,11 +32,11 @@ pub(super) struct Valley {
 }
 
 /// The site, the federation, and the members of the Hikers and the Swimmers, who have a venture.
-type Founded = (Venture, Valley, [Browser; 3], [Browser; 3]);
+struct Founded(Venture, Valley, [Browser; 3], [Browser; 3]);
 
 impl Parts for Founded {
     fn into_parts(self) -> Vec<Part> {
-        let (site, valley, hikers, swimmers) = self;
+        let Self(site, valley, hikers, swimmers) = self;
         let mut browsers = vec![valley.tess, valley.cora];
         browsers.extend([valley.delegates, hikers, swimmers].into_iter().flatten());
         let mut part = site.into_part(browsers);
@@ -50,7 +50,7 @@ impl Parts for Founded {
         let (site, mut browsers) = Venture::from_part(part);
         let swimmers = array(browsers.split_off(8));
         let hikers = array(browsers.split_off(5));
-        (site, Valley::of(address, browsers), hikers, swimmers)
+        Self(site, Valley::of(address, browsers), hikers, swimmers)
     }
 }
 
@@ -85,14 +85,15 @@ impl Valley {
         }
     }
 
-    pub(super) async fn founded() -> Founded {
+    pub(super) async fn founded() -> (Venture, Self, [Browser; 3], [Browser; 3]) {
         static SETUP: Setup = Setup::new();
         let build = async || {
             let (site, hikers, swimmers) = Venture::running().await;
             let valley = Box::pin(Self::found(&site)).await;
-            (site, valley, hikers, swimmers)
+            Founded(site, valley, hikers, swimmers)
         };
-        SETUP.copy(build).await
+        let Founded(site, valley, hikers, swimmers) = SETUP.copy(build).await;
+        (site, valley, hikers, swimmers)
     }
 
     /// Founds it without a vote, with reserves of $6,000.

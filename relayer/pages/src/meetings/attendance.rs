@@ -105,6 +105,10 @@ impl<'a> Attendance<'a> {
         } else if all.is_some() {
             card.sentences.extend(wording::totals(req, group, meeting));
         }
+        // Proxies can be recorded weeks ahead, when a missing quorum is no cause for a warning.
+        if count == 0 && !card.is_open() {
+            (card.quorum, card.bar) = (None, None);
+        }
         Ok(Some(card))
     }
 

@@ -18,11 +18,14 @@ if [[ -z ${CARGO_TARGET_DIR:-} ]]; then
   # Cargo also reads the configuration of a parent folder, so README's commands run as they are written.
   install -D -m 644 .cargo/optimised.toml "$cache/.cargo/config.toml"
   export CARGO_TARGET_DIR=$cache/target
-  # Cargo never deletes artifacts of old dependencies or toolchains.
-  if [[ -d $CARGO_TARGET_DIR ]] && (($(du -s --block-size=1G "$CARGO_TARGET_DIR" | cut -f1) > 30)); then
-    echo "$CARGO_TARGET_DIR is larger than 30 GiB: starting with an empty cache"
-    rm -rf "$CARGO_TARGET_DIR"
-  fi
+  # Cargo never deletes artifacts of old dependencies or toolchains. The incremental data goes first, because it grows
+  # fastest, and losing it rebuilds nothing.
+  for folder in "$CARGO_TARGET_DIR/debug/incremental" "$CARGO_TARGET_DIR"; do
+    if [[ -d $folder ]] && (($(du -s --block-size=1G "$CARGO_TARGET_DIR" | cut -f1) > 30)); then
+      echo "$CARGO_TARGET_DIR is larger than 30 GiB: deleting $folder"
+      rm -rf "$folder"
+    fi
+  done
 fi
 CARGO_TARGET_DIR=$(realpath -m "$CARGO_TARGET_DIR")
 

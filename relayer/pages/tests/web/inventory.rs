@@ -168,7 +168,12 @@ async fn every_kind_of_text_post_and_token_is_classified() {
     assert_eq!(allowed_kinds(&mut db, "posts").await, posts, "{ADVICE}");
 
     let mut kinds = BTreeSet::new();
-    for sources in ["src", "../app/mail/src", "../app/services/src"] {
+    for sources in [
+        "src",
+        "../app/mail/src",
+        "../app/runtime/src",
+        "../app/services/src",
+    ] {
         token_kinds(
             &Path::new(env!("CARGO_MANIFEST_DIR")).join(sources),
             &mut kinds,

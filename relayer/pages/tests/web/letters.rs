@@ -346,7 +346,7 @@ async fn an_announcements_letter_has_no_marks_of_markdown() {
     let letters = format!("{}/letters", eve.path);
     eve.open(&letters)
         .await
-        .shows(200, "It is off on &#60;Monday&#62;.");
+        .shows(200, "It is <strong>off</strong> on &#60;Monday&#62;.");
 }
 
 async fn page_of_di(coop: &mut Coop) -> String {

@@ -90,7 +90,7 @@ async fn a_meetings_notice_names_the_members_whom_it_did_not_reach() {
     let notice = club.at("meetings/1/notice");
     eve.open(&notice).await.shows(200, "printed copy (3)");
     assert!(between(&eve.html, "printed copy (3)", "</p>").contains("Fay"));
-    eve.shows(200, "sent yet (1):</summary><p>Eve");
+    eve.shows(200, "sent yet (1)</summary><p>Eve");
 
     club.mailbox.refuse_nothing();
     assert!(club.mail_after(5).await.concat().contains("Assembly"));

@@ -2,6 +2,7 @@
 
 use folkmoot_booth::Selection;
 use folkmoot_rules::SeatId;
+use harness::world::GENESIS;
 use serde_json::{Value, json};
 
 use super::assembly::{
@@ -235,6 +236,10 @@ async fn a_moved_meeting_passes_two_rule_changes_and_an_amended_motion_and_elect
             "Gus took office",
         ],
     );
+    // The relayer's clock dates the signatures, and results can be printed for only two weeks.
+    club.waits(std::time::Duration::from_secs(start - GENESIS))
+        .await;
+    let (mut eve, mut fay) = (club.member("Eve").await, club.member("Fay").await);
     for signer in [&mut eve, &mut fay] {
         signer
             .open(&club.at(&page))

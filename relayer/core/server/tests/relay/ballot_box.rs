@@ -9,9 +9,12 @@ use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::Method;
 use folkmoot_engine::GroupSize;
+use folkmoot_engine::faults::NoFaults;
+use folkmoot_engine::intake::ListedProposal;
 use folkmoot_journal::{NewsKind, PrivateTexts, Record};
 use folkmoot_rules::{ProposalId, SeatId, Status};
-use harness::world::DAY;
+use folkmoot_server::{Extension, Server};
+use harness::world::{DAY, World};
 use serde_json::{Value, json};
 
 use self::cooperative::{Cooperative, act};
@@ -37,6 +40,28 @@ async fn open_election(coop: &Cooperative) -> ProposalId {
     id
 }
 
+struct NoSite;
+
+impl Extension for NoSite {}
+
+/// Starts a second relayer to get its intake, because only the daemon serves the list over HTTP.
+async fn newest_listed(coop: &Cooperative) -> ListedProposal {
+    let config = coop.world.relayer_config("list.db");
+    let signers = World::signers(&[("shop", &coop.group)]);
+    let clock = coop.world.clock.clone();
+    let opening = Server::open(config, signers, clock, Arc::new(NoFaults), None);
+    let mut server = opening.await.unwrap();
+    let connection = server.connector(String::new()).connect(None);
+    connection.links.load().await;
+    let intake = connection.intake.clone();
+    let api = server.api(connection, Arc::new(NoSite));
+    let relay = server.start(api, axum::Router::new());
+    relay.settle().await.unwrap();
+    let found = intake.proposals(&coop.group, None, 1, |_| true).await;
+    relay.stop().await.unwrap();
+    found.unwrap().0.remove(0)
+}
+
 #[tokio::test]
 async fn a_secret_election_among_40_candidates_seats_its_winner() {
     let mut coop = Cooperative::founded(40, |_| {}).await;
@@ -56,12 +81,10 @@ async fn a_secret_election_among_40_candidates_seats_its_winner() {
         assert!(coop.inbox(seat).await.is_empty());
     }
     coop.assert_consistent().await;
-    let path = format!("/api/v1/groups/{}/proposals", coop.group);
     coop.relay.settle().await.unwrap();
-    let (_, listed) = coop.world.get(&coop.relay, &path).await;
-    let closes_at = coop.proposal(id).await.closes_at();
-    assert_eq!(listed["items"][0]["voted"], 10);
-    assert_eq!(listed["items"][0]["closes_at"], closes_at);
+    let listed = Box::pin(newest_listed(&coop)).await;
+    assert_eq!(listed.voted, 10);
+    assert_eq!(listed.closes_at, coop.proposal(id).await.closes_at());
 
     coop.advance(7 * DAY).await;
     assert!(coop.inbox(11).await.is_empty());

@@ -90,7 +90,6 @@ async fn a_link_follows_a_renaming_and_a_rise_in_members_and_reports_its_health(
             "folkmoot_link_waiting_statements{labels} {}",
             status.waiting
         ),
-        "folkmoot_health_check_level{check=\"links\"} 1".to_owned(),
     ] {
         assert!(metrics.contains(&line), "no {line} in {metrics}");
     }

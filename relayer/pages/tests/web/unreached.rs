@@ -65,7 +65,7 @@ async fn the_author_of_an_announcement_sees_whom_it_did_not_reach() {
     eve.open(&club.at("threads/announce")).await;
     let announcement = [("title", "New locks"), ("text", "Collect your key.")];
     let page = eve.send("announcement", &announcement).await.path.clone();
-    eve.shows(200, "sent yet (1):</summary><p>Fay");
+    eve.shows(200, "sent yet (1)</summary><p>Fay");
     club.mail().await;
     eve.open(&page).await.lacks("sent yet");
     assert!(unreached(&eve).contains("Fay"));

@@ -31,7 +31,7 @@ test('a vote from a link takes two taps and one prompt, all on the first screen'
   const fetched = [];
   pat.page.on('request', (request) => request.resourceType() === 'fetch' && fetched.push(`${request.method()} ${new URL(request.url()).pathname}`));
   pat.page.on('framenavigated', (frame) => visited.add(new URL(frame.url()).pathname));
-  await onScreen(pat.page.getByText('Pay €320'));
+  await onScreen(pat.page.locator('#live-effects').getByText('Pay €320'));
   for (const name of ['no', 'abstain']) await onScreen(pat.page.locator(`label:has([value=${name}])`));
   await pat.taps(pat.page.locator('label:has([value=yes])'));
   await pat.taps(pat.page.locator('button').filter({ hasText: VOTE }));

@@ -5,6 +5,7 @@ import { check } from './lib/audit.mjs';
 import { linkFor, setUp, step } from './lib/cooperative.mjs';
 import { hosted, inDays } from './lib/site.mjs';
 import { Visitor } from './lib/visitor.mjs';
+import { unfold } from './lib/meetings.mjs';
 
 const IBAN = 'DE89370400440532013000';
 const host = await hosted();
@@ -139,6 +140,7 @@ step("a meeting's notes survive a lost connection, but never replace another edi
   await notes(page).first().waitFor();
   await page.route(page.url(), (route) => (route.request().method() === 'POST' ? route.abort() : route.continue()));
   await notes(page).nth(0).fill('Older note');
+  await unfold(eve, 'Maps');
   await notes(page).nth(1).fill('Buy two maps');
   await eve.sees('Not saved yet');
   const tab = await eve.context.newPage();

@@ -9,6 +9,7 @@ import { finishSetup } from './lib/setup.mjs';
 import { PHONE, onScreen } from './lib/screen.mjs';
 import { folkmoot, home, hosted, inDays } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
+import { unfold } from './lib/meetings.mjs';
 
 const NAMES = ['Luis Ortega', 'Ana Silva', 'Ben Cho', 'Priya Nair', 'Tom Becker'];
 const STATEMENT = 'Runs the produce section. Wants longer opening hours.';
@@ -178,6 +179,7 @@ step('the secretary calls an election, one member stands and another accepts a n
   await maya.open(`${group}/meetings`);
   await maya.fill({ title: 'Annual meeting', when: `${inDays(35)}T19:00` });
   await maya.press('Schedule meeting', 'Annual meeting');
+  await unfold(maya, 'Edit the agenda');
   for (const item of ['Election: chair', 'Open on Sundays']) await tick(maya, item);
   await maya.press('Save agenda');
   meeting = maya.path;
